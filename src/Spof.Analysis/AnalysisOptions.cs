@@ -12,16 +12,16 @@ public sealed record AnalysisOptions
     public int MaxOrder { get; init; } = 2;
 
     /// <summary>Whether to estimate the availability of entry points, which takes longer than finding the cut sets.</summary>
-    public bool Availability { get; init; } = true;
+    public bool ShouldEstimateAvailability { get; init; } = true;
 
     /// <summary>Whether to recommend fixes. The analysis is repeated once for each candidate fix.</summary>
-    public bool Advice { get; init; } = true;
+    public bool ShouldRecommendFixes { get; init; } = true;
 
     /// <summary>
     /// The largest number of components for which fixes are evaluated, because each fix needs all cut sets and availabilities.
-    /// For a larger target, the assessment notes that advice is omitted. <see cref="SystemAnalyzer.Advise"/> has no such limit.
+    /// For a larger target, the assessment notes that advice is omitted. <see cref="SystemAnalyzer.RecommendFixes"/> has no such limit.
     /// </summary>
-    public int MostComponentsForAdvice { get; init; } = 2000;
+    public int MaxComponentsForAdvice { get; init; } = 2000;
 
     /// <summary>The factor applied to every load. For example, 0.8 analyzes 80% of the declared load.</summary>
     public decimal LoadFactor { get; init; } = 1;

@@ -31,10 +31,10 @@ public enum RouteState
 public sealed record RouteOutcome(ServiceRoute Route, RouteState State)
 {
     /// <summary>The only affected mode, when reads or writes alone are affected; otherwise null.</summary>
-    public Mode? OnlyMode { get; init; }
+    public OperationMode? OnlyAffectedMode { get; init; }
 
     /// <summary>The name of the service through which the failure arrives; null when the route depends on it directly.</summary>
-    public string? Through { get; init; }
+    public string? ThroughServiceName { get; init; }
 
     /// <summary>For an uncertain state, what is unknown, such as "if webapp requires redis"; otherwise null.</summary>
     public string? Condition { get; init; }

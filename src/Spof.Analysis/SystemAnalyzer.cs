@@ -17,14 +17,14 @@ public static class SystemAnalyzer
     /// The maximum order is less than 1, or the load factor is negative.
     /// </exception>
     /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was canceled.</exception>
-    public static Assessment Analyse(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
+    public static Assessment Analyze(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
         InternalErrors.RunPhase("analyzing the system", () => AnalyzeTargets(system, options, cancellation));
 
     private static Assessment AnalyzeTargets(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxOrder, 1);
-        var targets = LoadScale
-            .Apply(system, options.LoadFactor)
+        var targets = LoadScaler
+            .ScaleLoads(system, options.LoadFactor)
             .Targets.Select(t =>
                 InternalErrors.RunPhase($"analyzing the target '{t.Id}'", () =>
                     TargetAnalysis.AnalyzeTarget(t, options, cancellation)
@@ -32,12 +32,12 @@ public static class SystemAnalyzer
             )
             .ToArray();
         var findings = SystemFindings.FindInSystem(system, targets);
-        TargetAssessment[] answers = [.. targets.Select(t => WithAdvice(t, system, findings, options, cancellation))];
+        TargetAssessment[] targetAssessments = [.. targets.Select(t => AttachAdvice(t, system, findings, options, cancellation))];
         return new Assessment
         {
             System = system,
-            Targets = [.. answers],
-            Findings = [.. findings.Select(f => Messages.Complete(WithAdvice(f, answers)))],
+            Targets = [.. targetAssessments],
+            Findings = [.. findings.Select(f => Messages.Complete(AttachAdvice(f, targetAssessments)))],
         };
     }
 
@@ -46,10 +46,10 @@ public static class SystemAnalyzer
     /// <param name="settings">The configured severities and minimum coverage.</param>
     /// <param name="risks">The accepted risks. An entry that does not apply produces a remark.</param>
     /// <param name="today">The date of the scan, used to check whether acceptances have expired.</param>
-    public static Assessment JudgeBySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today) =>
-        RiskAcceptance.Apply(ManifestSuppressions.Apply(StatedLevels.Apply(assessment, settings)), risks, today) with
+    public static Assessment ApplySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today) =>
+        RiskAcceptance.Apply(ManifestSuppressions.Apply(ConfiguredSeverities.Apply(assessment, settings)), risks, today) with
         {
-            LeastCoverage = settings.LeastCoverage,
+            LeastCoverage = settings.MinimumCoverage,
         };
 
     /// <summary>
@@ -60,12 +60,12 @@ public static class SystemAnalyzer
     /// <param name="fragments">The fragments that were merged.</param>
     /// <param name="risks">The risks accepted for the whole system, regardless of the repository that they affect.</param>
     /// <param name="today">The date of the merge, used to check whether acceptances have expired.</param>
-    public static Assessment JudgeByRepositories(
+    public static Assessment ApplyRepositorySettings(
         Assessment assessment,
-        IReadOnlyCollection<Fragment> fragments,
+        IReadOnlyCollection<RepositoryFragment> fragments,
         AcceptedRisks risks,
         DateOnly today
-    ) => RepositoryDecisions.Apply(assessment, fragments, risks, today);
+    ) => RepositorySettingsApplier.Apply(assessment, fragments, risks, today);
 
     /// <summary>Recommends fixes for one target, using the user's prices and budget.</summary>
     /// <param name="assessment">The assessment of a system.</param>
@@ -74,7 +74,7 @@ public static class SystemAnalyzer
     /// <param name="budget">The amount that may be spent, in the unit of the prices, or null to create no plan.</param>
     /// <param name="cancellation">A token that cancels the operation.</param>
     /// <exception cref="ArgumentException">There is no such target.</exception>
-    public static (ImmutableArray<Advice> Advice, AdvicePlan? Plan) Advise(
+    public static (ImmutableArray<Advice> Advice, AdvicePlan? Plan) RecommendFixes(
         Assessment assessment,
         string targetId,
         PriceList prices,
@@ -84,13 +84,19 @@ public static class SystemAnalyzer
     {
         var target = assessment.System.Targets.FirstOrDefault(t => t.Id == targetId)
             ?? throw new ArgumentException($"There is no target '{targetId}'.", nameof(targetId));
-        var adviser = new Adviser(new TargetIndex(target), assessment.System.Projects, assessment.Findings, prices, cancellation);
-        var advice = adviser.All(TriedIn(assessment, target));
-        return (advice, budget is { } b ? adviser.Plan(b, advice) : null);
+        var adviser = new FixAdvisor(
+            new TargetIndex(target),
+            assessment.System.Projects,
+            assessment.Findings,
+            prices,
+            cancellation
+        );
+        var advice = adviser.GetAdvice(FindExistingAdvice(assessment, target));
+        return (advice, budget is { } b ? adviser.CreatePlan(b, advice) : null);
     }
 
     /// <summary>Returns the advice that the scan already computed for a target, or null if it computed none.</summary>
-    private static ImmutableArray<Advice>? TriedIn(Assessment assessment, DeploymentTarget target)
+    private static ImmutableArray<Advice>? FindExistingAdvice(Assessment assessment, DeploymentTarget target)
     {
         if (target.Role != TargetRole.Judged)
         {
@@ -102,11 +108,11 @@ public static class SystemAnalyzer
             return null;
         }
 
-        var wasSkipped = targetAssessment.Advice.IsEmpty && targetAssessment.LeftOut.Any(l => l.Part == AnswerPart.Advice);
+        var wasSkipped = targetAssessment.Advice.IsEmpty && targetAssessment.LeftOut.Any(l => l.Part == AnalysisSection.Advice);
         return wasSkipped ? null : targetAssessment.Advice;
     }
 
-    private static TargetAssessment WithAdvice(
+    private static TargetAssessment AttachAdvice(
         TargetAnalysis analysis,
         SystemModel system,
         ImmutableArray<Finding> findings,
@@ -114,26 +120,30 @@ public static class SystemAnalyzer
         CancellationToken cancellation
     )
     {
-        var (index, answer) = (analysis.Index, analysis.Assessment);
-        var missing = LeftOutParts.OfAvailability(answer.Availability);
+        var (index, assessment) = (analysis.Index, analysis.Assessment);
+        var availabilityNotes = OmissionNotes.CreateAvailabilityNotes(assessment.Availability);
         if (index.Target.Role != TargetRole.Judged)
         {
-            return answer with { LeftOut = [.. missing] };
+            return assessment with { LeftOut = [.. availabilityNotes] };
         }
 
-        if (!options.Advice || index.Components.Length > options.MostComponentsForAdvice)
+        if (!options.ShouldRecommendFixes || index.Components.Length > options.MaxComponentsForAdvice)
         {
-            return answer with { LeftOut = [.. missing, LeftOutParts.AllAdvice(index, options)] };
+            return assessment with { LeftOut = [.. availabilityNotes, OmissionNotes.CreateAdviceSkippedNote(index, options)] };
         }
 
-        var adviser = new Adviser(index, system.Projects, findings, PriceList.Default, cancellation);
-        return answer with { Advice = adviser.All(), LeftOut = [.. missing, .. LeftOutParts.OfAdvice(adviser)] };
+        var adviser = new FixAdvisor(index, system.Projects, findings, PriceList.Default, cancellation);
+        return assessment with
+        {
+            Advice = adviser.GetAdvice(),
+            LeftOut = [.. availabilityNotes, .. OmissionNotes.CreatePartialAdviceNotes(adviser)],
+        };
     }
 
     /// <summary>Links a finding to the best advice that resolves it, and uses the text of that advice as its fix.</summary>
-    private static Finding WithAdvice(Finding finding, TargetAssessment[] targetAssessments)
+    private static Finding AttachAdvice(Finding finding, TargetAssessment[] targetAssessments)
     {
-        if (!Adviser.IsCurable(finding))
+        if (!FixAdvisor.IsFixable(finding))
         {
             return finding;
         }
@@ -148,7 +158,8 @@ public static class SystemAnalyzer
         return finding with
         {
             Advice = best.Id,
-            Fix = $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(CapacityFindings.Overloads)}".TrimEnd(),
+            Fix =
+                $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(CapacityFindings.OverloadsProperty)}".TrimEnd(),
         };
     }
 }

@@ -31,7 +31,7 @@ public sealed class CodeReader
         }
 
         // Restore first, because the restored packages are inputs of the analysis and of the cache key.
-        var notRestored = options.Restores ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
+        var notRestored = options.ShouldRestorePackages ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
         var model = await ReadAsync(root, options, progress, cancellationToken);
         return notRestored.IsEmpty
             ? model
@@ -48,20 +48,28 @@ public sealed class CodeReader
         CancellationToken cancellationToken
     )
     {
-        var cache = CodeModelCache.For(root, options, cancellationToken);
+        var cache = CodeModelCache.CreateIfEnabled(root, options, cancellationToken);
         if (cache?.Find() is { } known)
         {
             return known;
         }
 
-        var discovery = new ProjectDiscovery(root, new PathPatterns(options.Exclude).In(root));
-        var discovered = await discovery.FindAsync(root.Target(options.TargetPath), cancellationToken);
-        if (discovered.Count == 0 && discovery.Unlisted.Count == 0 && options is { IsExact: false, BinaryLog: null })
+        var discovery = new ProjectDiscovery(root, new PathGlobSet(options.Exclude).CreateFullPathPredicate(root));
+        var discovered = await discovery.FindAsync(root.GetTargetPath(options.TargetPath), cancellationToken);
+        if (
+            discovered.Count == 0
+            && discovery.UnlistedProjects.Count == 0
+            && options is { UseDesignTimeBuild: false, BinaryLogPath: null }
+        )
         {
-            return WithoutProjects(root, discovery);
+            return CreateEmptyModel(root, discovery);
         }
 
-        var model = await ReadProjectsAsync(new CodeReading(root, options, progress, cancellationToken), discovery, discovered);
+        var model = await ReadProjectsAsync(
+            new CodeAnalysisRun(root, options, progress, cancellationToken),
+            discovery,
+            discovered
+        );
         if (!model.Gaps.Any(gap => gap.IsInternalError || gap.IsOverLimit))
         {
             cache?.Store(model);
@@ -71,17 +79,17 @@ public sealed class CodeReader
     }
 
     /// <summary>Creates the model of a folder without C# projects. It avoids the cost of loading the compiler.</summary>
-    private static CodeModel WithoutProjects(ScanRoot root, ProjectDiscovery discovery) =>
+    private static CodeModel CreateEmptyModel(ScanRoot root, ProjectDiscovery discovery) =>
         new()
         {
-            Solutions = [.. discovery.Solutions.Select(root.Relative)],
+            Solutions = [.. discovery.Solutions.Select(root.GetRelativePath)],
             Gaps = [.. discovery.Gaps.Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
         };
 
     // This is a separate method, because the runtime loads Roslyn when it compiles a method that refers to Roslyn types.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Task<CodeModel> ReadProjectsAsync(
-        CodeReading reading,
+        CodeAnalysisRun reading,
         ProjectDiscovery discovery,
         IReadOnlyList<DiscoveredProject> discovered
     ) => reading.RunAsync(discovery, discovered);

@@ -30,19 +30,19 @@ public sealed record CodeReaderOptions
     /// True to get the compiler arguments of each project from the installed SDK. This evaluates the project files and runs their
     /// targets, as an IDE does when it opens the repository.
     /// </summary>
-    public bool IsExact { get; init; }
+    public bool UseDesignTimeBuild { get; init; }
 
     /// <summary>
     /// True to restore the packages of the scanned projects first. This evaluates project files, queries the configured feeds,
     /// and writes to the repository and the package folder.
     /// </summary>
-    public bool Restores { get; init; }
+    public bool ShouldRestorePackages { get; init; }
 
     /// <summary>True to skip the entry point analysis, in order to measure its cost. Each program then reports a gap.</summary>
-    public bool SkipsEntries { get; init; }
+    public bool ShouldSkipEntryPoints { get; init; }
 
     /// <summary>The path of an MSBuild binary log from which to take the compiler arguments; null for none.</summary>
-    public string? BinaryLog { get; init; }
+    public string? BinaryLogPath { get; init; }
 
     /// <summary>The folder in which results are cached; null to disable caching.</summary>
     public string? CacheFolder { get; init; }

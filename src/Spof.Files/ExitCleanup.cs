@@ -10,12 +10,12 @@ namespace Spof.Files;
 internal sealed class ExitCleanup : IDisposable
 {
     /// <summary>The exit code for SIGHUP and SIGQUIT, the same as for a canceled command.</summary>
-    private const int Canceled = 130;
+    private const int CanceledExitCode = 130;
 
     private static readonly TimeSpan ChildExitTimeout = TimeSpan.FromSeconds(5);
     private static readonly Lock Gate = new();
-    private static readonly List<ExitCleanup> Pending = [];
-    private static PosixSignalRegistration[]? s_signals;
+    private static readonly List<ExitCleanup> PendingCleanups = [];
+    private static PosixSignalRegistration[]? s_signalRegistrations;
 
     private readonly Action _action;
 
@@ -26,8 +26,8 @@ internal sealed class ExitCleanup : IDisposable
         _action = action;
         lock (Gate)
         {
-            s_signals ??= Subscribe();
-            Pending.Add(this);
+            s_signalRegistrations ??= SubscribeToProcessExit();
+            PendingCleanups.Add(this);
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed class ExitCleanup : IDisposable
         {
             try
             {
-                if (Pending.Remove(this))
+                if (PendingCleanups.Remove(this))
                 {
                     _action();
                 }
@@ -72,11 +72,11 @@ internal sealed class ExitCleanup : IDisposable
     }
 
     /// <summary>Subscribes to process exit, SIGHUP and SIGQUIT. The command line already handles SIGINT and SIGTERM.</summary>
-    private static PosixSignalRegistration[] Subscribe()
+    private static PosixSignalRegistration[] SubscribeToProcessExit()
     {
         AppDomain.CurrentDomain.ProcessExit += (_, _) => RunAll();
         return Array.ConvertAll([PosixSignal.SIGHUP, PosixSignal.SIGQUIT], signal =>
-            PosixSignalRegistration.Create(signal, _ => Environment.Exit(Canceled))
+            PosixSignalRegistration.Create(signal, _ => Environment.Exit(CanceledExitCode))
         );
     }
 
@@ -86,7 +86,7 @@ internal sealed class ExitCleanup : IDisposable
     private static void RunAll()
     {
         Gate.Enter();
-        while (Pending is [.., var last])
+        while (PendingCleanups is [.., var last])
         {
             last.Dispose();
         }

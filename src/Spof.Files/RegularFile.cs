@@ -15,7 +15,7 @@ internal static class RegularFile
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     public static FileStream OpenRead(string path)
     {
-        Require(path);
+        ThrowIfNotRegularFile(path);
         return File.OpenRead(path);
     }
 
@@ -39,19 +39,19 @@ internal static class RegularFile
 
     /// <summary>Verifies that the path is a regular file, so that opening it cannot block.</summary>
     /// <exception cref="IOException">The file does not exist or is not a regular file.</exception>
-    public static void Require(string path)
+    public static void ThrowIfNotRegularFile(string path)
     {
-        var target = new FileInfo(path).LinkTarget is null ? path : RealPath.Resolve(path) ?? path;
+        var target = new FileInfo(path).LinkTarget is null ? path : SymbolicLinkResolver.Resolve(path) ?? path;
 
         // Special files always have length 0, so only empty files need the type check.
-        if (!OperatingSystem.IsWindows() && new FileInfo(target).Length == 0 && TypeOf(target) != TarEntryType.RegularFile)
+        if (!OperatingSystem.IsWindows() && new FileInfo(target).Length == 0 && GetFileType(target) != TarEntryType.RegularFile)
         {
             throw new IOException("The file is not a regular file.");
         }
     }
 
     /// <summary>Returns the type of an empty file. Only the tar API exposes the type without opening the file.</summary>
-    private static TarEntryType? TypeOf(string path)
+    private static TarEntryType? GetFileType(string path)
     {
         using var archive = new MemoryStream();
         using (var writer = new TarWriter(archive, TarEntryFormat.Pax, leaveOpen: true))

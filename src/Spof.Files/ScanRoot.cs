@@ -12,7 +12,7 @@ internal sealed class ScanRoot
     private static readonly StringComparison PathComparison =
         OperatingSystem.IsWindows() || OperatingSystem.IsMacOS() ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
 
-    private readonly ConcurrentDictionary<string, string?> _realDirectories = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string?> _realPathsByDirectory = new(StringComparer.Ordinal);
     private readonly string _realPath;
     private readonly string _realFolder;
 
@@ -23,8 +23,8 @@ internal sealed class ScanRoot
     {
         Path = System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path));
         Folder = folder is null ? Path : System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(folder, Path));
-        _realPath = RealDirectory(Path) ?? Path;
-        _realFolder = RealDirectory(Folder) ?? Folder;
+        _realPath = GetRealDirectoryPath(Path) ?? Path;
+        _realFolder = GetRealDirectoryPath(Folder) ?? Folder;
     }
 
     /// <summary>The full path of the root, without a trailing separator.</summary>
@@ -44,7 +44,7 @@ internal sealed class ScanRoot
     /// <summary>Returns the path with the links under the root resolved, or null if the root does not contain it.</summary>
     public string? Resolve(string fullPath)
     {
-        if (!IsBelow(Path, fullPath) || ResolveLinks(fullPath) is not { } real || !IsBelow(_realPath, real))
+        if (!IsSameOrUnder(Path, fullPath) || ResolveLinks(fullPath) is not { } real || !IsSameOrUnder(_realPath, real))
         {
             return null;
         }
@@ -52,50 +52,51 @@ internal sealed class ScanRoot
         // The last segment may be an ignored folder such as .git, for example in an Exists condition, unless a link leads to it.
         var resolved = Rebase(real, _realPath, Path);
         var isLinked = !PathComparer.Equals(resolved, System.IO.Path.TrimEndingDirectorySeparator(fullPath));
-        var checkedNames = ListNames(real).SkipLast(isLinked ? 0 : 1);
-        return checkedNames.Any(ToolFolders.IsOne) ? null : resolved;
+        var checkedNames = GetPathSegments(real).SkipLast(isLinked ? 0 : 1);
+        return checkedNames.Any(ToolFolderClassifier.IsAlwaysIgnored) ? null : resolved;
     }
 
     /// <summary>Returns true if the path is under the root as written, but a link makes it resolve to outside the root.</summary>
-    public bool IsEscapedBy(string fullPath) =>
-        IsBelow(Path, fullPath) && !Contains(fullPath) && ResolveLinks(fullPath) != Rebase(fullPath, Path, _realPath);
+    public bool IsEscapingLink(string fullPath) =>
+        IsSameOrUnder(Path, fullPath) && !Contains(fullPath) && ResolveLinks(fullPath) != Rebase(fullPath, Path, _realPath);
 
     /// <summary>Creates the gap for a link that is not followed.</summary>
     /// <param name="fullPath">The path of the link.</param>
     /// <param name="kind">"file" or "folder".</param>
     public Gap CreateLinkGap(string fullPath, string kind = "file")
     {
-        var isInside = ResolveLinks(fullPath) is { } real && IsBelow(_realPath, real);
+        var isInside = ResolveLinks(fullPath) is { } real && IsSameOrUnder(_realPath, real);
         var target = isInside ? "into a folder that is not scanned" : "to a path outside the scanned root";
-        return new Gap(At(fullPath), $"The {kind} is a link {target}; not followed.");
+        return new Gap(CreatePosition(fullPath), $"The {kind} is a link {target}; not followed.");
     }
 
     /// <summary>
     /// Returns the path relative to the scanned folder, with forward slashes, or only the file name if it is outside the root.
     /// </summary>
-    public string Relative(string fullPath)
+    public string GetRelativePath(string fullPath)
     {
-        return IsBelow(Path, fullPath)
+        return IsSameOrUnder(Path, fullPath)
             ? System.IO.Path.GetRelativePath(Folder, fullPath).Replace('\\', '/')
             : System.IO.Path.GetFileName(fullPath);
     }
 
-    public SourcePosition At(string fullPath, int line = 1, int column = 1) => new(Relative(fullPath), line, column);
+    public SourcePosition CreatePosition(string fullPath, int line = 1, int column = 1) =>
+        new(GetRelativePath(fullPath), line, column);
 
     /// <summary>Returns the full path for a path relative to the scanned folder, or that folder itself for null.</summary>
-    public string Target(string? path) =>
+    public string GetTargetPath(string? path) =>
         path is null ? Folder : System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path, Folder));
 
     /// <summary>Returns the nearest file with this name in the folder or an ancestor within the root, or null.</summary>
-    public string? FileAbove(string file, string folder)
+    public string? FindFileAbove(string file, string folder)
     {
         for (
-            var at = System.IO.Path.TrimEndingDirectorySeparator(folder);
-            at is not null && Contains(at);
-            at = System.IO.Path.GetDirectoryName(at)
+            var current = System.IO.Path.TrimEndingDirectorySeparator(folder);
+            current is not null && Contains(current);
+            current = System.IO.Path.GetDirectoryName(current)
         )
         {
-            if (System.IO.Path.Join(at, file) is var path && File.Exists(path))
+            if (System.IO.Path.Join(current, file) is var path && File.Exists(path))
             {
                 return path;
             }
@@ -106,14 +107,14 @@ internal sealed class ScanRoot
 
     /// <summary>Returns the full path for a path that is relative to a directory and may use either kind of slash.</summary>
     public static string Combine(string directory, string path) =>
-        System.IO.Path.GetFullPath(System.IO.Path.Combine(directory, Native(path)));
+        System.IO.Path.GetFullPath(System.IO.Path.Combine(directory, NormalizeSeparators(path)));
 
     /// <summary>Returns the path with the directory separators of the current operating system.</summary>
-    public static string Native(string path) =>
+    public static string NormalizeSeparators(string path) =>
         System.IO.Path.DirectorySeparatorChar == '\\' ? path.Replace('/', '\\') : path.Replace('\\', '/');
 
     /// <summary>Returns true if the path is the folder itself or a descendant. Links are not resolved.</summary>
-    public static bool IsBelow(string root, string path) =>
+    public static bool IsSameOrUnder(string root, string path) =>
         path.StartsWith(root, PathComparison)
         && (
             path.Length == root.Length
@@ -127,10 +128,10 @@ internal sealed class ScanRoot
         );
 
     /// <summary>Returns the path segments below the scanned folder or, for a path outside it, below the root.</summary>
-    private string[] ListNames(string realPath)
+    private string[] GetPathSegments(string realPath)
     {
-        var top = IsBelow(_realFolder, realPath) ? _realFolder : _realPath;
-        return realPath[top.Length..].Split(System.IO.Path.DirectorySeparatorChar);
+        var basePath = IsSameOrUnder(_realFolder, realPath) ? _realFolder : _realPath;
+        return realPath[basePath.Length..].Split(System.IO.Path.DirectorySeparatorChar);
     }
 
     private string? ResolveLinks(string fullPath)
@@ -140,8 +141,11 @@ internal sealed class ScanRoot
             return fullPath;
         }
 
-        return RealDirectory(directory) is { } real ? RealPath.Resolve(real, System.IO.Path.GetFileName(fullPath)) : null;
+        return GetRealDirectoryPath(directory) is { } real
+            ? SymbolicLinkResolver.Resolve(real, System.IO.Path.GetFileName(fullPath))
+            : null;
     }
 
-    private string? RealDirectory(string directory) => _realDirectories.GetOrAdd(directory, RealPath.Resolve);
+    private string? GetRealDirectoryPath(string directory) =>
+        _realPathsByDirectory.GetOrAdd(directory, SymbolicLinkResolver.Resolve);
 }

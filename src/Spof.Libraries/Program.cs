@@ -2,7 +2,7 @@ using Mono.Cecil;
 using Spof.Libraries;
 
 // Arguments: the path of project.assets.json, a file that lists the project's references, and the output folder.
-var (packages, references, output) = (RestoredPackage.ReadAll(args[0]), File.ReadAllLines(args[1]), args[2]);
+var (packages, references, output) = (RestoredLibraryPackage.ReadAll(args[0]), File.ReadAllLines(args[1]), args[2]);
 if (Directory.Exists(output))
 {
     Directory.Delete(output, recursive: true);
@@ -20,17 +20,17 @@ var byAssembly = packages
     .SelectMany(p => p.Assemblies, (p, a) => (Package: p, Name: Path.GetFileNameWithoutExtension(a)))
     .DistinctBy(p => p.Name)
     .ToDictionary(p => p.Name, p => p.Package);
-var shipped = new HashSet<RestoredPackage>();
-var pending = new Queue<RestoredPackage>(packages.Where(p => p.IsLibrary));
+var shipped = new HashSet<RestoredLibraryPackage>();
+var pending = new Queue<RestoredLibraryPackage>(packages.Where(p => p.IsLibrary));
 while (pending.TryDequeue(out var package))
 {
     if (shipped.Add(package))
     {
         foreach (var assembly in package.Assemblies)
         {
-            var path = Path.Combine(output, FileOf(package, assembly));
+            var path = Path.Combine(output, GetOutputFileName(package, assembly));
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            foreach (var mentioned in ReferenceAssembly.Write(assembly, resolver, path).Where(byAssembly.ContainsKey))
+            foreach (var mentioned in ReferenceAssemblyWriter.Write(assembly, resolver, path).Where(byAssembly.ContainsKey))
             {
                 pending.Enqueue(byAssembly[mentioned]);
             }
@@ -38,33 +38,46 @@ while (pending.TryDequeue(out var package))
     }
 }
 
-foreach (var declared in StandIns.Declared.Keys)
+foreach (var declared in PackageStubs.PackageIdsByStubAssembly.Keys)
 {
     Declarations.Compile(Path.Combine("Declarations", declared + ".cs"), references, Path.Combine(output, declared + ".dll"));
 }
 
-File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), Notices.Write(shipped, "Licences"));
+File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), ThirdPartyNotices.Generate(shipped, "Licences"));
 
 // The index has one package per line: ID, version, assemblies and dependency IDs.
 var shippedIds = shipped.Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
 var lines = shipped
-    .Select(p => Line(p.Id, p.Version, p.Assemblies.Select(a => FileOf(p, a)), Brought(p.Dependencies)))
-    .Concat(
-        StandIns.Declared.SelectMany(
-            d => d.Value,
-            (d, id) => Line(id, "0", [d.Key + ".dll"], StandIns.Brings.GetValueOrDefault(id, []))
+    .Select(p =>
+        FormatIndexLine(
+            p.Id,
+            p.Version,
+            p.Assemblies.Select(a => GetOutputFileName(p, a)),
+            GetBundledDependencies(p.DependencyIds)
         )
     )
-    .Concat(StandIns.Brings.Where(b => !StandIns.Declared.ContainsKey(b.Key)).Select(b => Line(b.Key, "", [], b.Value)));
+    .Concat(
+        PackageStubs.PackageIdsByStubAssembly.SelectMany(
+            d => d.Value,
+            (d, id) => FormatIndexLine(id, "0", [d.Key + ".dll"], PackageStubs.ImpliedDependencies.GetValueOrDefault(id, []))
+        )
+    )
+    .Concat(
+        PackageStubs
+            .ImpliedDependencies.Where(b => !PackageStubs.PackageIdsByStubAssembly.ContainsKey(b.Key))
+            .Select(b => FormatIndexLine(b.Key, "", [], b.Value))
+    );
 File.WriteAllLines(Path.Combine(output, "index.txt"), lines.Order(StringComparer.Ordinal));
 
-static string Line(string id, string version, IEnumerable<string> assemblies, IEnumerable<string> brings) =>
-    string.Join('\t', id, version, string.Join(',', assemblies), string.Join(',', brings));
+static string FormatIndexLine(string id, string version, IEnumerable<string> assemblies, IEnumerable<string> dependencyIds) =>
+    string.Join('\t', id, version, string.Join(',', assemblies), string.Join(',', dependencyIds));
 
 // Each additional version of a library is written to a subfolder.
-string FileOf(RestoredPackage package, string assembly) =>
+string GetOutputFileName(RestoredLibraryPackage package, string assembly) =>
     Path.Combine(package == byId[package.Id].First() ? "" : package.Version, Path.GetFileName(assembly));
 
 // A dependency that is not bundled may itself depend on a bundled package.
-IEnumerable<string> Brought(IEnumerable<string> dependencies) =>
-    dependencies.SelectMany(d => shippedIds.Contains(d) ? [d] : byId[d].SelectMany(p => Brought(p.Dependencies))).Distinct();
+IEnumerable<string> GetBundledDependencies(IEnumerable<string> dependencies) =>
+    dependencies
+        .SelectMany(d => shippedIds.Contains(d) ? [d] : byId[d].SelectMany(p => GetBundledDependencies(p.DependencyIds)))
+        .Distinct();

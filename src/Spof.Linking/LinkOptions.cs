@@ -14,7 +14,7 @@ public sealed record LinkOptions
     public string? Environment { get; init; }
 
     /// <summary>The ID or name of the only target to analyze, or null to select the targets automatically.</summary>
-    public string? JudgedTarget { get; init; }
+    public string? AnalyzedTarget { get; init; }
 
     /// <summary>Whether the repository is one part of a system, so that other repositories may resolve its addresses.</summary>
     internal bool IsFragment { get; init; }

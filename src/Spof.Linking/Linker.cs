@@ -10,12 +10,12 @@ public static class Linker
 
     /// <summary>Links a repository as one part of a larger system.</summary>
     /// <inheritdoc cref="Link"/>
-    public static OpenSystem LinkOpen(CodeModel code, ManifestModel manifests, LinkOptions options)
+    public static PartialSystem LinkAsFragment(CodeModel code, ManifestModel manifests, LinkOptions options)
     {
         var (system, targets) = LinkTargets(code, manifests, options with { IsFragment = true });
         return new(
             system,
-            [.. system.JudgedTargets.Select(t => targets.Ends[t.Id])],
+            [.. system.AnalyzedTargets.Select(t => targets.ExternalConnectionsByTargetId[t.Id])],
             options.Environment ?? options.Settings.Environment
         );
     }
@@ -26,64 +26,75 @@ public static class Linker
         LinkOptions options
     )
     {
-        manifests = manifests with { Targets = CloudJoins.Join(manifests.Targets) };
+        manifests = manifests with { Targets = CloudTargetMerger.MergeCloudTargets(manifests.Targets) };
         var matcher = new ProjectMatcher(code.Projects, manifests.Targets);
         var overlay = new SettingsOverlay(options.Settings);
         var environment = options.Environment ?? options.Settings.Environment ?? "Production";
-        var choice = new SystemChoice(code, manifests, matcher, environment, options.JudgedTarget);
-        var targets = new TargetLinker(code, matcher, options, overlay, choice.NotDeployed, OwnDomains.Collect(code, manifests));
+        var choice = new TargetSelection(code, manifests, matcher, environment, options.AnalyzedTarget);
+        var targets = new TargetLinker(
+            code,
+            matcher,
+            options,
+            overlay,
+            choice.UndeployedPrograms,
+            OwnDomains.Collect(code, manifests)
+        );
 
         // A target counts as production if the user selects it explicitly or disables the minimum coverage.
-        var isProduction = options.JudgedTarget is not null || options.Settings.LeastCoverage <= 0;
-        var manifestGaps = isProduction ? [] : manifests.Gaps.Select(choice.Weigh);
-        var analyzedTargets = choice.Judged.Select(f =>
+        var isProduction = options.AnalyzedTarget is not null || options.Settings.MinimumCoverage <= 0;
+        var manifestGaps = isProduction ? [] : manifests.Gaps.Select(choice.DowngradeIfOutOfScope);
+        var analyzedTargets = choice.AnalyzedDeployments.Select(f =>
             targets.Link(f.Target, TargetRole.Judged) with
             {
-                StandsInFor = f.StandsInFor(manifestGaps),
-                IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopersCompose)),
+                StandsInFor = f.FindUnreadProductionFormat(manifestGaps),
+                IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopmentCompose)),
             }
         );
         var forwardingTargets = manifests
-            .Targets.Where(t => options.IsFragment && OnlyForwards(t))
+            .Targets.Where(t => options.IsFragment && IsForwardingOnly(t))
             .Select(t => targets.Link(t, TargetRole.Judged));
-        var developmentTargets = choice.Others.Select(t => targets.Link(t, TargetRole.Development));
-        var codeOnlyTargets = OfCodeAlone(code, choice, targets).Select(t => ApplyTargetSelection(t, options.JudgedTarget));
+        var developmentTargets = choice.SkippedTargets.Select(t => targets.Link(t, TargetRole.Development));
+        var codeOnlyTargets = LinkCodeOnlyTargets(code, choice, targets)
+            .Select(t => ApplyTargetSelection(t, options.AnalyzedTarget));
         var linked = analyzedTargets
             .Concat(forwardingTargets)
             .Concat(developmentTargets)
             .Concat(codeOnlyTargets)
             .OrderBy(t => t.Role)
             .ThenBy(t => t.Id, StringComparer.Ordinal)
-            .Select(t => DeployedFindings.AddScaleOutBlockers(t, code, targets.Running))
+            .Select(t => DeploymentFindingRefiner.AddScaleOutBlockers(t, code, targets.RunningPrograms))
             .ToImmutableArray();
-        var aside = code.Projects.Where(p => !choice.Counts(p)).Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
+        var excludedProjectIds = code
+            .Projects.Where(p => !choice.ShouldReportFindings(p))
+            .Select(p => p.Id)
+            .ToHashSet(StringComparer.Ordinal);
 
         var system = new SystemModel
         {
-            Name = options.Settings.System ?? options.SystemName,
+            Name = options.Settings.SystemName ?? options.SystemName,
             Environment = environment,
             Targets = linked,
-            Variants = VariantComparison.Compare(manifests.Targets, [.. choice.Judged.Select(f => f.Target)]),
+            Variants = VariantComparison.Compare(manifests.Targets, [.. choice.AnalyzedDeployments.Select(f => f.Target)]),
             Inputs = [.. manifests.Inputs, .. code.Projects.Select(p => new InputFile(p.Path, "C# project"))],
             // The code reader and the manifest reader walk the same tree, so they can report the same gap.
             Gaps =
             [
                 .. code
                     .Gaps.Concat(manifests.Gaps)
-                    .Concat(choice.Judged.SelectMany(f => f.Target.Gaps))
+                    .Concat(choice.AnalyzedDeployments.SelectMany(f => f.Target.Gaps))
                     .Distinct()
-                    .Select(choice.Weigh)
+                    .Select(choice.DowngradeIfOutOfScope)
                     .OrderBy(g => g.At),
             ],
-            Remarks = [.. overlay.Unmatched(linked).OrderBy(r => r.At)],
+            Remarks = [.. overlay.GetUnmatchedSettingRemarks(linked).OrderBy(r => r.At)],
             Suppressions = manifests.Suppressions,
-            Assumptions = [.. Assumptions.AssumptionsOfTargets(linked, manifests.Targets), .. code.Assumptions],
+            Assumptions = [.. DeploymentAssumptions.Collect(linked, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,
             CodeFindings =
             [
-                .. DeployedFindings
-                    .Judge(code, targets.Running, linked)
-                    .Where(f => !overlay.Contradicts(f) && !aside.Contains(f.ProjectId)),
+                .. DeploymentFindingRefiner
+                    .RefineFindings(code, targets.RunningPrograms, linked)
+                    .Where(f => !overlay.IsFindingOverridden(f) && !excludedProjectIds.Contains(f.ProjectId)),
             ],
         };
         return (system, targets);
@@ -102,40 +113,42 @@ public static class Linker
     }
 
     /// <summary>Returns true for a target with routes or names but no workloads, which run in other repositories.</summary>
-    private static bool OnlyForwards(TargetDeclaration target) =>
+    private static bool IsForwardingOnly(TargetDeclaration target) =>
         target is { Kind: TargetKind.Kubernetes, Workloads.IsEmpty: true, IsVariant: false, OtherEnvironment: null }
         && target
             .Routes.Select(r => r.At)
             .Concat(target.Names.Select(n => n.At))
-            .Any(e => SideFolders.PurposeOf(e.At.Path) is Purpose.Product or Purpose.Tool);
+            .Any(e => NonProductFolders.GetPurpose(e.At.Path) is FolderPurpose.Product or FolderPurpose.Tool);
 
     /// <summary>
     /// Creates targets from code alone, for programs that are not services and, if no manifest is analyzed, for undeployed ones.
     /// </summary>
-    private static IEnumerable<DeploymentTarget> OfCodeAlone(CodeModel code, SystemChoice choice, TargetLinker targets)
+    private static IEnumerable<DeploymentTarget> LinkCodeOnlyTargets(CodeModel code, TargetSelection choice, TargetLinker targets)
     {
-        var aside = choice.Aside.Select(folder => targets.LinkCodeAlone(folder.Key, [.. folder], TargetRole.Development));
-        if (!choice.Judged.IsEmpty || choice.NotDeployed.IsEmpty)
+        var developmentTargets = choice.NonProductionPrograms.Select(folder =>
+            targets.LinkCodeOnlyTarget(folder.Key, [.. folder], TargetRole.Development)
+        );
+        if (!choice.AnalyzedDeployments.IsEmpty || choice.UndeployedPrograms.IsEmpty)
         {
-            return aside;
+            return developmentTargets;
         }
 
-        var together = targets.LinkCodeAlone("code", choice.NotDeployed, TargetRole.Judged);
-        var systems = ConnectedPrograms.Divide(choice.NotDeployed, code.Projects, together);
+        var combined = targets.LinkCodeOnlyTarget("code", choice.UndeployedPrograms, TargetRole.Judged);
+        var systems = ConnectedPrograms.GroupIntoSystems(choice.UndeployedPrograms, code.Projects, combined);
 
         // If there is a server, unconnected console programs without endpoints are treated as development tools.
-        var hasServer = choice.NotDeployed.Any(p => p.Kind != ProjectKind.Console);
+        var hasServer = choice.UndeployedPrograms.Any(p => p.Kind != ProjectKind.Console);
         if (systems.Count == 1)
         {
-            return aside.Concat([together]);
+            return developmentTargets.Concat([combined]);
         }
 
         var separateTargets = systems.Select(system =>
         {
-            var target = targets.LinkCodeAlone("code:" + system.Name, [.. system.Programs], TargetRole.Judged);
+            var target = targets.LinkCodeOnlyTarget("code:" + system.Name, [.. system.Programs], TargetRole.Judged);
             var isTool = hasServer && system.Programs.All(p => p.Kind == ProjectKind.Console) && target.Coverage.Endpoints == 0;
             return isTool ? target with { Role = TargetRole.Development } : target;
         });
-        return aside.Concat(separateTargets);
+        return developmentTargets.Concat(separateTargets);
     }
 }

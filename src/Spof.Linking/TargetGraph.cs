@@ -7,16 +7,16 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 {
     private readonly Dictionary<string, Component> _components = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _idByAlias = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Domain> _domains = new(StringComparer.Ordinal);
-    private readonly Dictionary<UnlinkedKey, UnlinkedEndpoint> _unlinked = [];
-    private readonly List<(UnlinkedKey Key, CodeDependency Client)> _unlinkedClients = [];
-    private readonly SimilarNames _names = new();
-    private readonly Dictionary<string, CodeProject> _programs = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, List<Dependency>> _dependenciesOf = new(StringComparer.Ordinal);
-    private readonly List<Unknown> _unknowns = [.. declaration.Unknowns];
+    private readonly Dictionary<string, FailureDomain> _domains = new(StringComparer.Ordinal);
+    private readonly Dictionary<UnlinkedEndpointKey, UnlinkedEndpoint> _unlinked = [];
+    private readonly List<(UnlinkedEndpointKey Key, CodeDependency Client)> _unlinkedClients = [];
+    private readonly SimilarNameIndex _similarNames = new();
+    private readonly Dictionary<string, CodeProject> _programsByComponentId = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<Dependency>> _dependenciesBySourceId = new(StringComparer.Ordinal);
+    private readonly List<UnknownFact> _unknowns = [.. declaration.Unknowns];
     private List<Dependency> _dependencies = [];
-    private int _endpoints;
-    private int _endpointsResolved;
+    private int _endpointCount;
+    private int _resolvedEndpointCount;
 
     public TargetDeclaration Declaration { get; } = declaration;
 
@@ -24,7 +24,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     public OwnDomains OwnDomains { get; init; } = OwnDomains.None;
 
     /// <summary>The connections to other repositories, or null if the repository is treated as the whole system.</summary>
-    public OpenEnds? Ends { get; set; }
+    public CrossRepositoryNames? ExternalConnections { get; set; }
 
     /// <summary>The workloads that have a Dapr sidecar.</summary>
     public List<WorkloadDeclaration> DaprApps { get; } = [.. declaration.Workloads.Where(w => w.Dapr is not null)];
@@ -37,10 +37,11 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     public IReadOnlyList<Dependency> Dependencies => _dependencies;
 
     /// <summary>Returns the dependencies of a component in the order in which they were added.</summary>
-    public IReadOnlyList<Dependency> DependenciesOf(string id) => _dependenciesOf.TryGetValue(id, out var own) ? own : [];
+    public IReadOnlyList<Dependency> GetDependencies(string id) =>
+        _dependenciesBySourceId.TryGetValue(id, out var own) ? own : [];
 
     /// <summary>Returns the workloads that match <c>appId</c> or <c>appId.namespace</c>, preferring the caller's scope.</summary>
-    public List<WorkloadDeclaration> DaprAppsCalled(string appId, string? scope) =>
+    public List<WorkloadDeclaration> FindDaprApps(string appId, string? scope) =>
         [
             .. DaprApps
                 .Where(app => app.Dapr!.AppId == appId || $"{app.Dapr.AppId}.{app.Scope}" == appId)
@@ -55,7 +56,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         _components.Add(component.Id, component);
         if (component.Kind != ComponentKind.Route)
         {
-            _names.AddName(component.Id, component.Name);
+            _similarNames.AddName(component.Id, component.Name);
         }
 
         foreach (var alias in component.Aliases)
@@ -65,12 +66,12 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 
     /// <summary>Records the program that runs in a component, with that component's configuration applied.</summary>
-    public void SetProgram(string id, CodeProject program) => _programs[id] = program;
+    public void SetProgram(string id, CodeProject program) => _programsByComponentId[id] = program;
 
-    public CodeProject? ProgramOf(Component component) =>
-        component.Projects.Length == 1 ? _programs.GetValueOrDefault(component.Id) : null;
+    public CodeProject? GetProgram(Component component) =>
+        component.Projects.Length == 1 ? _programsByComponentId.GetValueOrDefault(component.Id) : null;
 
-    public void Replace(Component component) => _components[component.Id] = component;
+    public void ReplaceComponent(Component component) => _components[component.Id] = component;
 
     /// <summary>Adds an alternative ID for a component.</summary>
     public void AddAlias(string alias, string id)
@@ -83,7 +84,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 
     /// <summary>Returns the component with the ID or alias, or null if there is none.</summary>
-    public Component? Find(string idOrAlias)
+    public Component? FindComponent(string idOrAlias)
     {
         if (_components.TryGetValue(idOrAlias, out var component))
         {
@@ -94,7 +95,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 
     /// <summary>Removes components, and the dependencies that can no longer be satisfied or have no caller.</summary>
-    public void Remove(IReadOnlySet<string> ids)
+    public void RemoveComponents(IReadOnlySet<string> ids)
     {
         foreach (var id in ids)
         {
@@ -119,11 +120,11 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 
     /// <summary>Returns the IDs of the non-route components whose names resemble a host name, best match first.</summary>
-    public ImmutableArray<string> NamesSimilarTo(string host) => _names.To(host);
+    public ImmutableArray<string> FindComponentsWithSimilarName(string host) => _similarNames.FindSimilar(host);
 
-    public void AddUnknown(Unknown unknown) => _unknowns.Add(unknown);
+    public void AddUnknown(UnknownFact unknown) => _unknowns.Add(unknown);
 
-    public void AddDomain(Domain domain) => _domains.TryAdd(domain.Id, domain);
+    public void AddDomain(FailureDomain domain) => _domains.TryAdd(domain.Id, domain);
 
     /// <summary>Adds a dependency, unless it is a dependency of a component on itself.</summary>
     public void AddDependency(Dependency dependency)
@@ -131,7 +132,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         if (!dependency.Targets.Contains(dependency.From))
         {
             _dependencies.Add(dependency);
-            Index(dependency);
+            AddToSourceIndex(dependency);
         }
     }
 
@@ -139,36 +140,39 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     public void ReplaceDependencies(Func<Dependency, Dependency?> change)
     {
         _dependencies = [.. _dependencies.Select(change).OfType<Dependency>()];
-        _dependenciesOf.Clear();
-        _dependencies.ForEach(Index);
+        _dependenciesBySourceId.Clear();
+        _dependencies.ForEach(AddToSourceIndex);
     }
 
     public void CountEndpoint(bool resolved)
     {
-        _endpoints++;
-        _endpointsResolved += resolved ? 1 : 0;
+        _endpointCount++;
+        _resolvedEndpointCount += resolved ? 1 : 0;
     }
 
     /// <summary>Adds the endpoint counts of a subgraph that was linked separately.</summary>
-    public void CountEndpoints(Coverage part) =>
-        (_endpoints, _endpointsResolved) = (_endpoints + part.Endpoints, _endpointsResolved + part.EndpointsResolved);
+    public void AddEndpointCounts(Coverage coverage) =>
+        (_endpointCount, _resolvedEndpointCount) = (
+            _endpointCount + coverage.Endpoints,
+            _resolvedEndpointCount + coverage.EndpointsResolved
+        );
 
     /// <summary>Counts calls that may use an endpoint but could not be bound as unresolved endpoints.</summary>
-    public void CountUnboundCalls(int calls) => _endpoints += calls;
+    public void CountUnboundCalls(int calls) => _endpointCount += calls;
 
     /// <summary>Returns true if the component uses an endpoint that could not be resolved.</summary>
-    public bool HasUnlinked(string from) => _unlinked.Keys.Any(u => u.From == from);
+    public bool HasUnlinkedEndpoints(string from) => _unlinked.Keys.Any(u => u.From == from);
 
     /// <summary>
     /// Returns true if the endpoint is already listed as unresolved with at least the given dependency strength.
     /// </summary>
-    public bool IsUnlinked(UnlinkedKey key, bool isSoft) =>
+    public bool IsUnlinked(UnlinkedEndpointKey key, bool isSoft) =>
         _unlinked.TryGetValue(key, out var listed) && (isSoft || !listed.IsSoft);
 
     /// <summary>Records an unresolved endpoint. Among endpoints with the same key, the first hard dependency is kept.</summary>
-    public void AddUnlinked(UnlinkedEndpoint endpoint)
+    public void AddUnlinkedEndpoint(UnlinkedEndpoint endpoint)
     {
-        var key = UnlinkedKey.FromEndpoint(endpoint);
+        var key = UnlinkedEndpointKey.FromEndpoint(endpoint);
         if (!IsUnlinked(key, endpoint.IsSoft))
         {
             _unlinked[key] = endpoint;
@@ -176,20 +180,20 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 
     /// <summary>Records the client in the code that uses an unresolved address.</summary>
-    public void AddUnlinkedClient(UnlinkedKey key, CodeDependency client) => _unlinkedClients.Add((key, client));
+    public void AddUnlinkedClient(UnlinkedEndpointKey key, CodeDependency client) => _unlinkedClients.Add((key, client));
 
     /// <summary>Returns the clients whose addresses are still unresolved.</summary>
-    public IEnumerable<(UnlinkedKey Key, CodeDependency Client)> GetUnlinkedClients() =>
+    public IEnumerable<(UnlinkedEndpointKey Key, CodeDependency Client)> GetUnlinkedClients() =>
         _unlinkedClients.Where(c => _unlinked.ContainsKey(c.Key));
 
     /// <summary>Records which groups of routes use an unresolved address.</summary>
-    public void SetUses(UnlinkedKey key, ImmutableArray<EndpointUse> uses) =>
+    public void SetUnlinkedEndpointUses(UnlinkedEndpointKey key, ImmutableArray<EndpointUse> uses) =>
         _unlinked[key] = _unlinked[key] with { UsedBy = uses };
 
     /// <summary>
     /// Marks a component's unresolved endpoints as resolved by a user-declared dependency of a compatible kind.
     /// </summary>
-    public void Answer(string from, Component to)
+    public void ResolveUnlinkedEndpoints(string from, Component to)
     {
         var matchingCalls = _unlinked
             .Values.Where(u =>
@@ -199,8 +203,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             .ToArray();
         foreach (var call in matchingCalls)
         {
-            _unlinked.Remove(UnlinkedKey.FromEndpoint(call));
-            _endpointsResolved++;
+            _unlinked.Remove(UnlinkedEndpointKey.FromEndpoint(call));
+            _resolvedEndpointCount++;
         }
     }
 
@@ -234,22 +238,22 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             ],
             Unknowns = [.. _unknowns],
             Unreached = unreached,
-            Coverage = Cover(components, unreached.Length),
+            Coverage = CalculateCoverage(components, unreached.Length),
         };
     }
 
-    private void Index(Dependency dependency)
+    private void AddToSourceIndex(Dependency dependency)
     {
-        var own = _dependenciesOf.GetOrNew(dependency.From);
+        var own = _dependenciesBySourceId.GetOrAddNew(dependency.From);
         own.Add(dependency);
     }
 
-    private Coverage Cover(ImmutableArray<Component> components, int unreached)
+    private Coverage CalculateCoverage(ImmutableArray<Component> components, int unreached)
     {
-        Unknown?[] values = [.. DecidingValues.Of(components, _dependencies)];
+        UnknownFact?[] values = [.. OutcomeRelevantValues.Enumerate(components, _dependencies)];
         return new Coverage(
-            _endpointsResolved,
-            _endpoints,
+            _resolvedEndpointCount,
+            _endpointCount,
             values.Count(v => v is null),
             values.Length + _unknowns.Count + unreached
         );
@@ -257,7 +261,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 }
 
 /// <summary>Identifies an unresolved address. The same host name with two protocols yields two keys.</summary>
-internal readonly record struct UnlinkedKey(string From, string Text, string? Technology)
+internal readonly record struct UnlinkedEndpointKey(string From, string Text, string? Technology)
 {
-    public static UnlinkedKey FromEndpoint(UnlinkedEndpoint endpoint) => new(endpoint.From, endpoint.Text, endpoint.Technology);
+    public static UnlinkedEndpointKey FromEndpoint(UnlinkedEndpoint endpoint) =>
+        new(endpoint.From, endpoint.Text, endpoint.Technology);
 }

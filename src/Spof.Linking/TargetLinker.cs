@@ -10,48 +10,48 @@ internal sealed class TargetLinker(
     OwnDomains ownDomains
 )
 {
-    private readonly ProjectClosure _closure = new(code.Projects);
-    private readonly Dictionary<string, CodeProject> _projects = ByIdOf(code.Projects);
+    private readonly ProjectReferenceGraph _closure = new(code.Projects);
+    private readonly Dictionary<string, CodeProject> _projectsById = IndexProjectsById(code.Projects);
 
-    private readonly List<RunningProgram> _running = [];
+    private readonly List<RunningProgram> _runningPrograms = [];
 
     /// <summary>The programs that run in the targets linked so far.</summary>
-    public IReadOnlyList<RunningProgram> Running => _running;
+    public IReadOnlyList<RunningProgram> RunningPrograms => _runningPrograms;
 
     /// <summary>
     /// The connections to other repositories, by target ID. Empty unless the repository is linked as a fragment.
     /// </summary>
-    public Dictionary<string, OpenEnds> Ends { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, CrossRepositoryNames> ExternalConnectionsByTargetId { get; } = new(StringComparer.Ordinal);
 
     public DeploymentTarget Link(TargetDeclaration declaration, TargetRole role) =>
         InternalErrors.RunPhase($"linking the target '{declaration.Id}'", () => LinkDeclaration(declaration, role));
 
     private DeploymentTarget LinkDeclaration(TargetDeclaration declaration, TargetRole role)
     {
-        var graph = NewGraph(declaration);
-        var deployed = declaration.Workloads.ToDictionary(w => w.Id, Deployed, StringComparer.Ordinal);
-        var runs = deployed
+        var graph = CreateGraph(declaration);
+        var deployed = declaration.Workloads.ToDictionary(w => w.Id, GetDeployedProjects, StringComparer.Ordinal);
+        var deploymentCounts = deployed
             .Values.SelectMany(d => d)
             .GroupBy(d => d.Project.Id, StringComparer.Ordinal)
             .ToDictionary(g => g.Key, g => g.Count(), StringComparer.Ordinal);
         foreach (var workload in declaration.Workloads)
         {
             var projects = deployed[workload.Id].Select(d => d.Project).DistinctBy(p => p.Id).ToImmutableArray();
-            graph.AddComponent(ComponentFactory.Create(IdOf(workload, projects, runs), workload, projects));
+            graph.AddComponent(ComponentFactory.Create(GetComponentId(workload, projects, deploymentCounts), workload, projects));
             if (workload.Dapr is not null && projects is [var program])
             {
                 // Set the program early, because callers of a Dapr actor may be linked before the actor's workload.
-                graph.SetProgram(graph.Find(workload.Id)!.Id, program);
+                graph.SetProgram(graph.FindComponent(workload.Id)!.Id, program);
             }
         }
 
-        DomainRegister.AddPlacements(graph);
+        FailureDomainCollector.AddFailureDomains(graph);
         var hosts = new HostResolver(graph);
-        var clusters = Clusters.Join(graph, hosts);
-        graph.Ends?.Offer(hosts, clusters);
-        var named = new NamedProjects(graph, matcher);
-        var linker = new AddressLinker(graph, hosts, clusters, named);
-        RouteEdges.AddRoutes(graph);
+        var clusters = ClusterComponentBuilder.AddClusters(graph, hosts);
+        graph.ExternalConnections?.SetHostResolver(hosts, clusters);
+        var namedProjects = new ProjectHostResolver(graph, matcher);
+        var linker = new AddressLinker(graph, hosts, clusters, namedProjects);
+        RouteEdges.AddRouteComponents(graph);
         var codeEdges = new CodeEdges(graph, linker);
         var environmentEdges = new EnvironmentEdges(graph, hosts, linker);
         foreach (var workload in declaration.Workloads)
@@ -64,55 +64,57 @@ internal sealed class TargetLinker(
             role == TargetRole.Judged
             && declaration.IsCloud
             && declaration.Workloads.All(w => w.Containers.IsEmpty)
-            && graph.Find(p.Id) is null
+            && graph.FindComponent(p.Id) is null
         );
         foreach (var project in externallyDeployed)
         {
-            graph.AddComponent(ComponentFactory.OfProject(project));
-            runs[project.Id] = 1;
+            graph.AddComponent(ComponentFactory.CreateForUndeployedProject(project));
+            deploymentCounts[project.Id] = 1;
             AddEdges(graph, project, "", codeEdges);
         }
 
-        for (var next = 0; next < named.Added.Count; next++)
+        for (var next = 0; next < namedProjects.AddedProjects.Count; next++)
         {
-            AddEdges(graph, named.Added[next].Project, named.Added[next].Scope, codeEdges);
+            AddEdges(graph, namedProjects.AddedProjects[next].Project, namedProjects.AddedProjects[next].Scope, codeEdges);
         }
 
-        RedirectAddresses.RemoveEdges(graph, code);
-        new DestinationEdges(graph, clusters).AddDestinationEdges(SingleCopies(graph));
+        RedirectAddresses.RemoveRedirectEdges(graph, code);
+        new DestinationEdges(graph, clusters).AddDestinationEdges(GetUnreplicatedDestinationFindings(graph));
         RouteEdges.AddRouteEdges(graph, linker);
         CloudEdges.AddInfrastructureEdges(graph);
         ProxiedCalls.AddProxiedCalls(graph);
-        SharedHosts.PlaceAlternatives(graph);
-        AddOpenWays(graph);
-        StartEdges.AddStartEdges(graph);
+        SharedHostAnalysis.AddPlacementsForAlternatives(graph);
+        AddUnknownProxyRoutes(graph);
+        StartupOrderEdges.AddStartupOrderEdges(graph);
         TrafficEdges.AddTrafficEdges(graph);
-        return Finish(graph, role, notDeployed.Where(p => !runs.ContainsKey(p.Id)));
+        return CompleteTarget(graph, role, notDeployed.Where(p => !deploymentCounts.ContainsKey(p.Id)));
     }
 
-    private ILookup<string, CodeFinding> SingleCopies(TargetGraph graph)
+    private ILookup<string, CodeFinding> GetUnreplicatedDestinationFindings(TargetGraph graph)
     {
         var byProject = code
             .Findings.Where(f => f.Stated is null && f.Properties.ContainsKey("destination"))
             .ToLookup(f => f.ProjectId, StringComparer.Ordinal);
         return graph
             .Components.SelectMany(
-                c => c.Projects.SelectMany(id => _closure.WithReferences(_projects[id])).SelectMany(p => byProject[p.Id]),
+                c =>
+                    c.Projects.SelectMany(id => _closure.GetProjectAndReferences(_projectsById[id]))
+                        .SelectMany(p => byProject[p.Id]),
                 (c, f) => (c.Id, Finding: f)
             )
-            .ToLookup(made => made.Id, made => made.Finding, StringComparer.Ordinal);
+            .ToLookup(pair => pair.Id, pair => pair.Finding, StringComparer.Ordinal);
     }
 
     /// <summary>
     /// Adds an unresolved endpoint for each proxy whose routes were not read, so that its dependencies are unknown.
     /// </summary>
-    private static void AddOpenWays(TargetGraph graph)
+    private static void AddUnknownProxyRoutes(TargetGraph graph)
     {
         foreach (var unknown in graph.Declaration.Unknowns)
         {
-            if (unknown is { LeadsFrom: { } id, At: { } at } && graph.Find(id) is { } component)
+            if (unknown is { UnresolvedCallerId: { } id, At: { } at } && graph.FindComponent(id) is { } component)
             {
-                graph.AddUnlinked(
+                graph.AddUnlinkedEndpoint(
                     new UnlinkedEndpoint(
                         $"{component.Name}'s configuration",
                         unknown.Reason,
@@ -129,7 +131,7 @@ internal sealed class TargetLinker(
     /// Adds an unresolved endpoint for a container that has no source code and whose environment variables are not available.
     /// The variables are the only evidence of its dependencies.
     /// </summary>
-    private static void AddOpenEnvironment(
+    private static void AddUnknownEnvironmentEndpoint(
         TargetGraph graph,
         Component component,
         WorkloadDeclaration workload,
@@ -137,14 +139,14 @@ internal sealed class TargetLinker(
     )
     {
         if (
-            workload.Unknowns.FirstOrDefault(u => u.What == Unknown.Environment) is { At: { } at } missing
-            && container is { IsInit: false, Image: { } image }
-            && ProductImages.ProductFromImage(image) is null
-            && graph.ProgramOf(component) is null
+            workload.Unknowns.FirstOrDefault(u => u.What == UnknownFact.EnvironmentSubject) is { At: { } at } missing
+            && container is { IsInitContainer: false, Image: { } image }
+            && ProductImages.FindProductByImage(image) is null
+            && graph.GetProgram(component) is null
         )
         {
             graph.CountEndpoint(resolved: false);
-            graph.AddUnlinked(
+            graph.AddUnlinkedEndpoint(
                 new(
                     $"{workload.Name}'s environment",
                     missing.Reason,
@@ -157,7 +159,7 @@ internal sealed class TargetLinker(
     }
 
     /// <summary>Links programs that no manifest deploys, using only their code and configuration files.</summary>
-    public DeploymentTarget LinkCodeAlone(string id, ImmutableArray<CodeProject> programs, TargetRole role)
+    public DeploymentTarget LinkCodeOnlyTarget(string id, ImmutableArray<CodeProject> programs, TargetRole role)
     {
         var declaration = new TargetDeclaration
         {
@@ -165,12 +167,12 @@ internal sealed class TargetLinker(
             Kind = TargetKind.Code,
             Name = id,
         };
-        var graph = NewGraph(declaration);
+        var graph = CreateGraph(declaration);
         foreach (var project in programs)
         {
-            if (graph.Find(project.Id) is null)
+            if (graph.FindComponent(project.Id) is null)
             {
-                graph.AddComponent(ComponentFactory.OfProject(project));
+                graph.AddComponent(ComponentFactory.CreateForUndeployedProject(project));
             }
         }
 
@@ -178,7 +180,7 @@ internal sealed class TargetLinker(
             graph,
             new HostResolver(graph),
             ImmutableDictionary<string, string>.Empty,
-            new NamedProjects(graph, matcher)
+            new ProjectHostResolver(graph, matcher)
         );
         var codeEdges = new CodeEdges(graph, linker);
         foreach (var project in programs)
@@ -186,15 +188,15 @@ internal sealed class TargetLinker(
             AddEdges(graph, project, "", codeEdges);
         }
 
-        return Finish(graph, role, []);
+        return CompleteTarget(graph, role, []);
     }
 
-    private TargetGraph NewGraph(TargetDeclaration declaration)
+    private TargetGraph CreateGraph(TargetDeclaration declaration)
     {
         var graph = new TargetGraph(declaration) { OwnDomains = ownDomains };
         if (options.IsFragment)
         {
-            graph.Ends = Ends[declaration.Id] = new(graph);
+            graph.ExternalConnections = ExternalConnectionsByTargetId[declaration.Id] = new(graph);
         }
 
         return graph;
@@ -202,7 +204,7 @@ internal sealed class TargetLinker(
 
     private string? Environment => options.Environment ?? options.Settings.Environment;
 
-    private ImmutableArray<DeployedProject> Deployed(WorkloadDeclaration workload) =>
+    private ImmutableArray<DeployedProject> GetDeployedProjects(WorkloadDeclaration workload) =>
         [
             .. workload
                 .Containers.Select(c => matcher.Match(workload, c))
@@ -213,20 +215,20 @@ internal sealed class TargetLinker(
     /// <summary>
     /// Returns the project ID if the workload is the only one that runs its single project, else the workload ID.
     /// </summary>
-    private static string IdOf(
+    private static string GetComponentId(
         WorkloadDeclaration workload,
         ImmutableArray<CodeProject> projects,
-        Dictionary<string, int> runs
-    ) => projects is [var only] && runs[only.Id] == 1 ? only.Id : workload.Id;
+        Dictionary<string, int> deploymentCounts
+    ) => projects is [var only] && deploymentCounts[only.Id] == 1 ? only.Id : workload.Id;
 
     /// <summary>Adds the dependencies of an undeployed project from its code and its own configuration files.</summary>
     private void AddEdges(TargetGraph graph, CodeProject project, string scope, CodeEdges codeEdges)
     {
-        var closure = _closure.WithReferences(project).ToArray();
+        var closure = _closure.GetProjectAndReferences(project).ToArray();
         var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), null, Environment);
-        graph.Ends?.AddProgram(project.Id, scope, closure, configuration);
+        graph.ExternalConnections?.AddProgram(project.Id, scope, closure, configuration);
         codeEdges.AddCodeEdges(
-            graph.Find(project.Id)!,
+            graph.FindComponent(project.Id)!,
             scope,
             new DeployedProject(project, new ContainerDeclaration { Name = project.AssemblyName }, []),
             closure,
@@ -244,81 +246,90 @@ internal sealed class TargetLinker(
     {
         foreach (var container in workload.Containers)
         {
-            var component = graph.Find(workload.Id)!;
-            var read = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
-            var edges = graph.Dependencies.Count;
-            string? understood = null;
-            var run = deployed.FirstOrDefault(d => ReferenceEquals(d.Container, container));
-            if (run is not null)
+            var component = graph.FindComponent(workload.Id)!;
+            var usedKeys = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+            var initialDependencyCount = graph.Dependencies.Count;
+            string? fullyAnalyzedAssembly = null;
+            var deployedProject = deployed.FirstOrDefault(d => ReferenceEquals(d.Container, container));
+            if (deployedProject is not null)
             {
-                var closure = _closure.WithReferences(run.Project).ToArray();
+                var closure = _closure.GetProjectAndReferences(deployedProject.Project).ToArray();
                 var configuration = new EffectiveConfiguration(
                     closure.Reverse().SelectMany(p => p.Configuration),
                     container,
                     Environment
                 )
                 {
-                    HasUnknownSources = workload.Unknowns.Any(unknown => unknown.What == Unknown.Environment),
+                    HasUnknownSources = workload.Unknowns.Any(unknown => unknown.What == UnknownFact.EnvironmentSubject),
                     IsComplete = graph.Declaration.Kind == TargetKind.Aspire,
                 };
-                read.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, run, closure, configuration));
+                usedKeys.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, deployedProject, closure, configuration));
                 ProbeEdges.AddProbeEdges(graph, component, container);
-                graph.Ends?.AddProgram(component.Id, workload.Scope, closure, configuration);
-                _running.Add(new RunningProgram(graph, workload, closure, configuration));
+                graph.ExternalConnections?.AddProgram(component.Id, workload.Scope, closure, configuration);
+                _runningPrograms.Add(new RunningProgram(graph, workload, closure, configuration));
 
                 // If an address is unresolved, any otherwise unused environment variable may contain it.
-                var isUnderstood =
-                    closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true }) && !graph.HasUnlinked(component.Id);
-                understood = isUnderstood ? run.Project.AssemblyName : null;
+                var isFullyAnalyzed =
+                    closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true })
+                    && !graph.HasUnlinkedEndpoints(component.Id);
+                fullyAnalyzedAssembly = isFullyAnalyzed ? deployedProject.Project.AssemblyName : null;
             }
 
-            if (run is null)
+            if (deployedProject is null)
             {
-                graph.Ends?.AddImage(component.Id, workload.Scope, container);
-                AddOpenEnvironment(graph, component, workload, container);
+                graph.ExternalConnections?.AddImage(component.Id, workload.Scope, container);
+                AddUnknownEnvironmentEndpoint(graph, component, workload, container);
             }
 
-            var called = graph.Dependencies.Skip(edges).SelectMany(d => d.Targets).ToHashSet(StringComparer.Ordinal);
+            var calledIds = graph
+                .Dependencies.Skip(initialDependencyCount)
+                .SelectMany(d => d.Targets)
+                .ToHashSet(StringComparer.Ordinal);
             environmentEdges.AddVariableEdges(
                 component,
                 workload,
                 container,
-                new ReadCode(run is not null, understood, read, called)
+                new ContainerCodeSummary(deployedProject is not null, fullyAnalyzedAssembly, usedKeys, calledIds)
                 {
-                    HasAllAddresses = run is not null && !graph.HasUnlinked(component.Id),
+                    HasAllAddresses = deployedProject is not null && !graph.HasUnlinkedEndpoints(component.Id),
                 }
             );
         }
 
         if (workload.Dapr is not null)
         {
-            codeEdges.ThroughDapr(graph.Find(workload.Id)!, workload.Scope).AddSidecar(isCodeRead: !deployed.IsEmpty);
+            codeEdges
+                .CreateDaprEdges(graph.FindComponent(workload.Id)!, workload.Scope)
+                .AddSidecarEdges(isCodeRead: !deployed.IsEmpty);
         }
     }
 
-    private DeploymentTarget Finish(TargetGraph graph, TargetRole role, IEnumerable<CodeProject> missing)
+    private DeploymentTarget CompleteTarget(TargetGraph graph, TargetRole role, IEnumerable<CodeProject> undeployedProjects)
     {
         overlay.ApplyNodes(graph);
         CountUnboundCalls(graph);
         overlay.ApplyLinks(graph);
         AddUnresolvedCalls(graph);
-        foreach (var project in missing)
+        foreach (var project in undeployedProjects)
         {
             var at = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
-            graph.AddUnlinked(
+            graph.AddUnlinkedEndpoint(
                 new UnlinkedEndpoint(project.AssemblyName, "no workload of this target runs the project", project.Id, [], [at])
             );
         }
 
-        var own = new OwnEndpoints(graph, _projects);
-        var entryPoints = overlay.ApplyEntryPoints(graph, new EntryPointFinder(graph, _projects, own).Find());
-        var unreached = new ReachedComponents(graph).Missed(entryPoints);
-        if (graph.Ends is null)
+        var ownEndpoints = new ProxyOwnEndpoints(graph, _projectsById);
+        var entryPoints = overlay.ApplyEntryPoints(
+            graph,
+            new EntryPointFinder(graph, _projectsById, ownEndpoints).FindEntryPoints()
+        );
+        var unreached = new ComponentReachability(graph).FindUnreachedIds(entryPoints);
+        if (graph.ExternalConnections is null)
         {
-            EventEdges.AddEventEdges(graph, entryPoints, c => graph.ProgramOf(c)?.Messages ?? [], (_, _) => true);
+            EventEdges.AddEventEdges(graph, entryPoints, c => graph.GetProgram(c)?.Messages ?? [], (_, _) => true);
         }
 
-        return graph.ToTarget(role, WaitingWork.Mark(graph, entryPoints), unreached);
+        return graph.ToTarget(role, BufferedConsumers.MarkBufferedConsumers(graph, entryPoints), unreached);
     }
 
     /// <summary>
@@ -331,7 +342,7 @@ internal sealed class TargetLinker(
         foreach (var component in graph.Components.Where(c => !c.Projects.IsEmpty).ToArray())
         {
             var projects = component
-                .Projects.SelectMany(id => _closure.WithReferences(_projects[id]))
+                .Projects.SelectMany(id => _closure.GetProjectAndReferences(_projectsById[id]))
                 .DistinctBy(p => p.Path)
                 .ToArray();
             graph.CountUnboundCalls(projects.Where(p => counted.Add(p.Path)).Sum(p => p.Load.Unknown));
@@ -339,7 +350,7 @@ internal sealed class TargetLinker(
             if (unknown * 2 > calls)
             {
                 var at = new Evidence(EvidenceLayer.Code, new SourcePosition(projects[0].Path, 1), projects[0].AssemblyName);
-                graph.AddUnlinked(
+                graph.AddUnlinkedEndpoint(
                     new UnlinkedEndpoint(
                         $"{unknown} of {calls} calls",
                         "the called methods could not be resolved or matched by name",
@@ -360,15 +371,18 @@ internal sealed class TargetLinker(
     {
         foreach (var component in graph.Components)
         {
-            var unresolved = graph.ProgramOf(component)?.Entries.SelectMany(entry => entry.Unknowns).FirstOrDefault();
-            if (unresolved is not null && !graph.DependenciesOf(component.Id).Any(dependency => !dependency.Code.IsEmpty))
+            var unresolved = graph.GetProgram(component)?.Entries.SelectMany(entry => entry.Unknowns).FirstOrDefault();
+            if (
+                unresolved is not null
+                && !graph.GetDependencies(component.Id).Any(dependency => !dependency.CodeDependencyIds.IsEmpty)
+            )
             {
                 graph.AddUnknown(unresolved with { What = $"the dependencies of '{component.Name}'" });
             }
         }
     }
 
-    private static Dictionary<string, CodeProject> ByIdOf(ImmutableArray<CodeProject> projects)
+    private static Dictionary<string, CodeProject> IndexProjectsById(ImmutableArray<CodeProject> projects)
     {
         var byId = new Dictionary<string, CodeProject>(StringComparer.Ordinal);
         foreach (var project in projects)

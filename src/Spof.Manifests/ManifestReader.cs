@@ -6,9 +6,9 @@ namespace Spof.Manifests;
 /// <summary>Reads all manifests under a folder.</summary>
 public static class ManifestReader
 {
-    private const int BytesOfFolderEntry = 32;
+    private const int BudgetBytesPerFolderEntry = 32;
 
-    private static readonly SourcePosition WholeTree = new(".", 1);
+    private static readonly SourcePosition RootPosition = new(".", 1);
 
     /// <summary>
     /// Walks the folder tree once and passes each candidate file to the format that claims it. Invalid input is reported as a
@@ -41,33 +41,35 @@ public static class ManifestReader
             throw new DirectoryNotFoundException($"The folder '{options.Root}' does not exist.");
         }
 
-        var (paths, gaps, links) = ManifestFiles.List(options, cancellation);
+        var (paths, gaps, links) = ManifestFileLister.List(options, cancellation);
 
         // Walking a large tree takes time even if few of its files are read.
-        budget.Scan.AddInput(options.Root, (long)BytesOfFolderEntry * paths.Count);
+        budget.ScanBudget.AddInput(options.Root, (long)BudgetBytesPerFolderEntry * paths.Count);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var files = new FileSet(options.Root, paths, options.MaxFileSize) { Links = links, Budget = budget };
-        var reading = new ManifestReading(files, options.Environment, systemName)
+        var files = new ScannedFiles(options.Root, paths, options.MaxFileSize) { FolderLinks = links, Budget = budget };
+        var reading = new ManifestScanContext(files, options.Environment, systemName)
         {
-            Stated = options.Stated,
-            Models = DeploymentModels.Read(files, options.Catalogues),
-            ChecksWorkloads = options.ChecksWorkloads,
+            ConfiguredDeployments = options.ConfiguredDeployments,
+            Models = DeploymentModels.Read(files, options.Catalogs),
+            AreWorkloadChecksEnabled = options.AreWorkloadChecksEnabled,
             Cancellation = cancellation,
         };
         reading.AddGaps(gaps.Concat(reading.Models.Gaps));
 
         // Runs on one thread. The parsers of YamlDotNet 18.1.0 share one buffer pool, so two threads use twice the CPU time and
         // finish no sooner.
-        var owners = paths.ConvertAll(path => Classify(path, reading, Chart.IsPart(path, reading.Files) ? [] : formats));
-        var ofTests = owners.Where(o => o.Format is not null && Chart.IsTest(o.Path, reading.Files)).ToHashSet();
+        var owners = paths.ConvertAll(path =>
+            DetectFormat(path, reading, HelmChart.IsChartInternalFile(path, reading.Files) ? [] : formats)
+        );
+        var chartTests = owners.Where(o => o.Format is not null && HelmChart.IsChartTestFile(o.Path, reading.Files)).ToHashSet();
         reading.AddGaps(
-            ofTests.Select(o => new Gap(
+            chartTests.Select(o => new Gap(
                 new(o.Path, 1),
                 "Helm: not deployed, because it belongs to the tests of a chart",
                 GapKind.Note
             ))
         );
-        owners.RemoveAll(ofTests.Contains);
+        owners.RemoveAll(chartTests.Contains);
         foreach (var format in formats)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -77,36 +79,38 @@ public static class ManifestReader
                 reading.AddInput(file.Path, format.Name);
             }
 
-            reading.Isolate(WholeTree, $"reading all {format.Name} files", () => format.Read(claimed, reading));
+            reading.RunIsolated(RootPosition, $"reading all {format.Name} files", () => format.Read(claimed, reading));
         }
 
-        reading.Isolate(WholeTree, "reading azure.yaml files", () =>
-            Clouds.AzureDeveloperProject.All(reading).ToList().ForEach(project => project.Join())
+        reading.RunIsolated(RootPosition, "reading azure.yaml files", () =>
+            Clouds.AzureDeveloperProject.FindAll(reading).ToList().ForEach(project => project.LinkServicesToWorkloads())
         );
-        var unused = Clouds.CloudFormat.UnusedStatements(
+        var unused = Clouds.CloudFormat.FindUnusedUserInputs(
             [.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)],
             reading
         );
         var unclaimed = owners.Where(o => o.Format is null).Select(o => o.Path);
-        var unread = unclaimed.Where(path => !Chart.IsPart(path, reading.Files) && !reading.WasRead(path)).ToList();
+        var unread = unclaimed
+            .Where(path => !HelmChart.IsChartInternalFile(path, reading.Files) && !reading.WasRead(path))
+            .ToList();
         var manifestFolders = owners
             .Where(o => o.Format is not null)
             .Select(o => o.File!.Folder)
             .ToHashSet(StringComparer.Ordinal);
-        UnreadFormats.AddGaps(unread, reading, manifestFolders);
-        return reading.ToModel() with { UnusedStatements = [.. unused] };
+        UnsupportedFormatReporter.AddGaps(unread, reading, manifestFolders);
+        return reading.ToModel() with { UnusedArguments = [.. unused] };
     }
 
-    private static (string Path, ManifestFile? File, IManifestFormat? Format) Classify(
+    private static (string Path, ManifestFile? File, IManifestFormat? Format) DetectFormat(
         string path,
-        ManifestReading reading,
+        ManifestScanContext reading,
         IReadOnlyList<IManifestFormat> formats
     )
     {
         reading.Cancellation.ThrowIfCancellationRequested();
         IManifestFormat? format = null;
-        reading.Isolate(new(path, 1), "detecting the file format", () =>
-            format = formats.FirstOrDefault(f => f.IsCandidate(path) && reading.Files.Open(path) is { } file && f.Claims(file))
+        reading.RunIsolated(new(path, 1), "detecting the file format", () =>
+            format = formats.FirstOrDefault(f => f.IsCandidate(path) && reading.Files.Open(path) is { } file && f.CanRead(file))
         );
         return (path, format is null ? null : reading.Files.Open(path), format);
     }

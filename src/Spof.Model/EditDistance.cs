@@ -4,7 +4,7 @@ namespace Spof.Model;
 public static class EditDistance
 {
     /// <summary>Returns the Levenshtein distance: the minimum number of inserted, deleted and replaced characters.</summary>
-    public static int Between(string a, string b)
+    public static int Compute(string a, string b)
     {
         var row = b.Length < 128 ? stackalloc int[b.Length + 1] : new int[b.Length + 1];
         for (var j = 0; j <= b.Length; j++)

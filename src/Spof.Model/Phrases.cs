@@ -4,16 +4,17 @@ namespace Spof.Model;
 public static class Phrases
 {
     /// <summary>Returns a number with its noun, such as "1 route" or "3 routes".</summary>
-    public static string Count(int count, string singular, string plural) => count == 1 ? $"1 {singular}" : $"{count} {plural}";
+    public static string FormatCount(int count, string singular, string plural) =>
+        count == 1 ? $"1 {singular}" : $"{count} {plural}";
 
-    /// <summary>Returns "a, b, c", or "a, b and 3 more" when there are more than <paramref name="most"/> names.</summary>
+    /// <summary>Returns "a, b, c", or "a, b and 3 more" when there are more than <paramref name="maxShown"/> names.</summary>
     /// <param name="names">The names, the most important first.</param>
-    /// <param name="most">The number of names to show.</param>
+    /// <param name="maxShown">The number of names to show.</param>
     /// <param name="total">The total number of names, when <paramref name="names"/> holds only the first ones.</param>
-    public static string List(IEnumerable<string> names, int most = 6, int total = 0)
+    public static string FormatList(IEnumerable<string> names, int maxShown = 6, int total = 0)
     {
         var all = names as IReadOnlyCollection<string> ?? [.. names];
-        var shown = Math.Min(most, all.Count);
+        var shown = Math.Min(maxShown, all.Count);
         var hidden = Math.Max(total, all.Count) - shown;
         var list = string.Join(", ", all.Take(shown));
         return hidden == 0 ? list : $"{list} and {hidden} more";
@@ -21,12 +22,12 @@ public static class Phrases
 
     /// <summary>Returns the most detailed form of a text that has at most <paramref name="maxLength"/> characters.</summary>
     /// <param name="maxLength">The number of characters available.</param>
-    /// <param name="most">The largest number of list items to try.</param>
+    /// <param name="maxItems">The largest number of list items to try.</param>
     /// <param name="format">Builds the text with the given number of list items.</param>
     /// <returns>The form with one item when no form fits.</returns>
-    public static string Fit(int maxLength, int most, Func<int, string> format)
+    public static string FormatToFit(int maxLength, int maxItems, Func<int, string> format)
     {
-        for (var count = most; count > 1; count--)
+        for (var count = maxItems; count > 1; count--)
         {
             var text = format(count);
             if (text.Length <= maxLength)

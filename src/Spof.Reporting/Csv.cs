@@ -4,10 +4,10 @@ namespace Spof.Reporting;
 internal static class Csv
 {
     public static void WriteRow(this TextWriter output, params IEnumerable<string?> cells) =>
-        output.Write(string.Join(',', cells.Select(Cell)) + "\n");
+        output.Write(string.Join(',', cells.Select(EscapeCell)) + "\n");
 
     /// <summary>Quotes a cell, and prefixes an apostrophe if a spreadsheet would treat it as a formula.</summary>
-    private static string Cell(string? text)
+    private static string EscapeCell(string? text)
     {
         var safe = SafeText.MakeSafe(text ?? "", 2000);
         safe = safe.Length > 1 && safe[0] is '=' or '+' or '@' or '-' ? "'" + safe : safe;

@@ -9,7 +9,7 @@ namespace Spof.Reporting;
 /// <summary>Provides serialization helpers for the JSON reports.</summary>
 public static class JsonReports
 {
-    private static readonly JsonSerializerOptions NodeOptions = Options(SpofJsonTypes.Default);
+    private static readonly JsonSerializerOptions NodeOptions = CreateOptions(SpofJsonTypes.Default);
 
     /// <summary>
     /// Writes the members as one JSON document that begins with <c>schemaVersion</c>. Members that are null are left out.
@@ -28,7 +28,8 @@ public static class JsonReports
     }
 
     /// <summary>Converts a part of the model to the JSON that <c>spof.json</c> has for it.</summary>
-    internal static JsonNode? ConvertModel<T>(T value) => JsonSerializer.SerializeToNode(value, SpofJson.Compact.TypeInfo<T>());
+    internal static JsonNode? ConvertModel<T>(T value) =>
+        JsonSerializer.SerializeToNode(value, SpofJson.CompactOptions.GetJsonTypeInfo<T>());
 
     private static void RemoveNulls(JsonNode? node)
     {
@@ -55,14 +56,14 @@ public static class JsonReports
     /// <summary>Creates the serializer options that all JSON reports share.</summary>
     /// <param name="types">The source-generated type metadata.</param>
     /// <param name="converters">The converters that write enum values by name.</param>
-    internal static JsonSerializerOptions Options(IJsonTypeInfoResolver types, params JsonConverter[] converters)
+    internal static JsonSerializerOptions CreateOptions(IJsonTypeInfoResolver types, params JsonConverter[] converters)
     {
         var options = new JsonSerializerOptions
         {
             PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
             DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
             WriteIndented = true,
-            Encoder = VisibleJson.Encoder,
+            Encoder = ReadableJsonEncoder.Instance,
             NewLine = "\n",
             TypeInfoResolver = types,
         };

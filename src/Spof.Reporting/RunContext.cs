@@ -17,5 +17,6 @@ public sealed record RunContext(
 )
 {
     /// <summary>Returns the location of a finding, relative to the repository root.</summary>
-    internal SourcePosition PlaceOf(Finding finding) => (finding.Place?.At ?? new("spof.yml", 1)).FromRoot(PathPrefix);
+    internal SourcePosition GetLocation(Finding finding) =>
+        (finding.PrimaryEvidence?.At ?? new("spof.yml", 1)).ToRepositoryRelative(PathPrefix);
 }

@@ -21,7 +21,7 @@ internal static class CommandLine
         CancellationToken cancellationToken = default
     )
     {
-        var root = Create(output, error);
+        var root = CreateRootCommand(output, error);
         if (args.Length == 0)
         {
             CommandHelp.WriteOverview(output, root);
@@ -31,20 +31,22 @@ internal static class CommandLine
         // A shell that requests completions passes an incomplete command line, so it is not checked for misspellings.
         var parsed = root.Parse(args);
         var isCompleting = args[0].StartsWith("[suggest", StringComparison.Ordinal);
-        var argsWithEnvironment = EnvironmentOptions.AddTo(args, parsed);
+        var argsWithEnvironment = EnvironmentOptions.AddToArguments(args, parsed);
         if (argsWithEnvironment.Length > args.Length)
         {
             parsed = root.Parse(argsWithEnvironment);
         }
-        var misspelled = isCompleting ? null : Misspelled.In(parsed);
+        var misspelled = isCompleting ? null : CommandLineTypos.FindTypoMessage(parsed);
         if (misspelled is not null || parsed.Errors.Count > 0)
         {
             foreach (var problem in misspelled is null ? parsed.Errors.Select(e => e.Message) : [misspelled])
             {
-                await SayAsync(error, problem);
+                await WriteErrorAsync(error, problem);
             }
 
-            await error.WriteLineAsync($"spof: Run '{Misspelled.FullName(parsed.CommandResult.Command)} --help' for usage.");
+            await error.WriteLineAsync(
+                $"spof: Run '{CommandLineTypos.GetFullCommandName(parsed.CommandResult.Command)} --help' for usage."
+            );
             return (int)ExitCode.Failure;
         }
 
@@ -60,23 +62,23 @@ internal static class CommandLine
         }
         catch (OperationCanceledException problem)
         {
-            await SayAsync(error, problem is TimeLimitReached ? problem.Message : "The command was canceled.");
+            await WriteErrorAsync(error, problem is CommandTimeoutException ? problem.Message : "The command was canceled.");
             return (int)ExitCode.Cancelled;
         }
-        catch (NothingToAnalyse problem)
+        catch (NothingToAnalyzeException problem)
         {
-            await SayAsync(error, problem.Message);
-            return (int)ExitCode.Nothing;
+            await WriteErrorAsync(error, problem.Message);
+            return (int)ExitCode.NothingToAnalyze;
         }
         catch (Exception problem) when (problem is UserError or SettingsException or IOException or UnauthorizedAccessException)
         {
-            await SayAsync(error, problem.Message);
+            await WriteErrorAsync(error, problem.Message);
             return (int)ExitCode.Failure;
         }
         catch (Exception problem)
         {
             // Any other exception is a bug in the tool. Report it in one line, with an exit code that no finding produces.
-            await SayAsync(
+            await WriteErrorAsync(
                 error,
                 $"{InternalErrors.Describe(problem)}. Please report it with the stack trace from -v diagnostic."
             );
@@ -90,7 +92,7 @@ internal static class CommandLine
     }
 
     // Messages contain paths and values from scanned files, so they are sanitized and joined into one line.
-    private static Task SayAsync(TextWriter error, string message) =>
+    private static Task WriteErrorAsync(TextWriter error, string message) =>
         error.WriteLineAsync(
             "spof: "
                 + SafeText.MakeSafe(
@@ -102,7 +104,7 @@ internal static class CommandLine
                 )
         );
 
-    internal static RootCommand Create(TextWriter output, TextWriter error)
+    internal static RootCommand CreateRootCommand(TextWriter output, TextWriter error)
     {
         var root = new RootCommand("Finds the single points of failure (SPOFs) of .NET systems.")
         {

@@ -2,7 +2,7 @@ namespace Spof.Tool;
 
 /// <summary>
 /// The exit codes of the tool. If several apply, the precedence is <see cref="Failure"/>, <see cref="Cancelled"/>,
-/// <see cref="Nothing"/>, <see cref="Incomplete"/>, <see cref="Gate"/>, <see cref="Passed"/>.
+/// <see cref="NothingToAnalyze"/>, <see cref="Incomplete"/>, <see cref="GateFailed"/>, <see cref="Passed"/>.
 /// </summary>
 internal enum ExitCode
 {
@@ -10,13 +10,13 @@ internal enum ExitCode
     Passed = 0,
 
     /// <summary>The command completed, and at least one finding has a severity that fails the quality gate.</summary>
-    Gate = 1,
+    GateFailed = 1,
 
     /// <summary>An option or setting is invalid, the target does not exist, or nothing could be loaded.</summary>
     Failure = 2,
 
     /// <summary>There are no projects and no manifests, or no analyzed target has an entry point.</summary>
-    Nothing = 3,
+    NothingToAnalyze = 3,
 
     /// <summary>
     /// The command completed, but coverage is below the required minimum, or --strict found an unreadable input.

@@ -26,7 +26,7 @@ internal static class Git
         };
         try
         {
-            start.FileName = ProgramPath.Find(start.FileName);
+            start.FileName = ExecutableLocator.Find(start.FileName);
             var git = Process.Start(start)!;
             git.BeginErrorReadLine();
             return git;
@@ -39,12 +39,12 @@ internal static class Git
 
     /// <summary>Runs Git and returns its standard output, or null if the exit code is not zero.</summary>
     /// <inheritdoc cref="Start"/>
-    public static string? Ask(string folder, params string[] arguments)
+    public static string? Run(string folder, params string[] arguments)
     {
         using var git = Start(folder, arguments);
-        var answer = git.StandardOutput.ReadToEnd();
+        var output = git.StandardOutput.ReadToEnd();
         git.WaitForExit();
-        return git.ExitCode == 0 ? answer : null;
+        return git.ExitCode == 0 ? output : null;
     }
 
     /// <summary>True if the name is a ref of the repository, or a full commit ID, which a shallow clone may not have.</summary>
@@ -53,7 +53,7 @@ internal static class Git
         try
         {
             return (name.Length is 40 or 64 && name.All(char.IsAsciiHexDigit))
-                || Ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}") is not null;
+                || Run(root, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}") is not null;
         }
         catch (UserError)
         {
@@ -64,11 +64,11 @@ internal static class Git
     /// <summary>
     /// Returns the HEAD commit of a working tree's root; null for any other folder, or if Git is not installed.
     /// </summary>
-    public static string? CommitOf(string root)
+    public static string? GetHeadCommit(string root)
     {
         try
         {
-            return Path.Exists(Path.Join(root, ".git")) ? Ask(root, "rev-parse", "--verify", "--quiet", "HEAD")?.Trim() : null;
+            return Path.Exists(Path.Join(root, ".git")) ? Run(root, "rev-parse", "--verify", "--quiet", "HEAD")?.Trim() : null;
         }
         catch (UserError)
         {

@@ -1,5 +1,5 @@
 using Spof.Tool;
 using Spof.Tool.Scanning;
 
-CurrentProcess.Monitored = new();
+CurrentProcess.MonitoredInstance = new();
 return await CommandLine.RunAsync(args, Console.Out, Console.Error);

@@ -18,7 +18,7 @@ internal static class Templates
             .ReplaceLineEndings("\n")
             .Replace(
                 "OWNER/REPOSITORY@VERSION",
-                $"{new Uri(RuleBook.Home).AbsolutePath.Trim('/')}@v{CommandLine.Version}",
+                $"{new Uri(RuleBook.RepositoryUrl).AbsolutePath.Trim('/')}@v{CommandLine.Version}",
                 StringComparison.Ordinal
             );
     }

@@ -3,17 +3,17 @@ namespace SpofAnalyzers.CodeFixes;
 /// <summary>Navigates and rewrites fluent call chains on an <c>IHttpClientBuilder</c>.</summary>
 internal static class BuilderChainSyntax
 {
-    private const string Builder = "IHttpClientBuilder";
+    private const string BuilderTypeName = "IHttpClientBuilder";
 
     /// <summary>Returns the invocation whose method name is the given node, or null if the node is not an invoked name.</summary>
-    public static InvocationExpressionSyntax? CallOf(SyntaxNode name)
+    public static InvocationExpressionSyntax? GetInvocationForName(SyntaxNode name)
     {
         var method = name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : name;
         return method.Parent is InvocationExpressionSyntax call && call.Expression == method ? call : null;
     }
 
     /// <summary>Returns the next call in the chain, or null if the chain ends here.</summary>
-    public static InvocationExpressionSyntax? Next(ExpressionSyntax call) =>
+    public static InvocationExpressionSyntax? GetNextCall(ExpressionSyntax call) =>
         call.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax next } access
         && access.Expression == call
         && next.Expression == access
@@ -21,49 +21,58 @@ internal static class BuilderChainSyntax
             : null;
 
     /// <summary>Returns the last consecutive call that returns a client builder, or null if the first call does not.</summary>
-    public static InvocationExpressionSyntax? LastBuilder(
+    public static InvocationExpressionSyntax? GetLastBuilderCall(
         InvocationExpressionSyntax call,
         SemanticModel model,
         CancellationToken cancellationToken
     )
     {
         InvocationExpressionSyntax? last = null;
-        for (InvocationExpressionSyntax? at = call; at is not null && IsBuilder(at, model, cancellationToken); at = Next(at))
+        for (
+            InvocationExpressionSyntax? current = call;
+            current is not null && IsHttpClientBuilder(current, model, cancellationToken);
+            current = GetNextCall(current)
+        )
         {
-            last = at;
+            last = current;
         }
 
         return last;
     }
 
-    public static bool IsBuilder(ExpressionSyntax expression, SemanticModel model, CancellationToken cancellationToken) =>
-        model.GetTypeInfo(expression, cancellationToken).Type is { Name: Builder };
+    public static bool IsHttpClientBuilder(
+        ExpressionSyntax expression,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    ) => model.GetTypeInfo(expression, cancellationToken).Type is { Name: BuilderTypeName };
 
     /// <summary>Returns the initial receiver of the chain and its calls up to <paramref name="last"/>, in source order.</summary>
-    public static (ExpressionSyntax Head, List<InvocationExpressionSyntax> Links) Links(InvocationExpressionSyntax last)
+    public static (ExpressionSyntax Head, List<InvocationExpressionSyntax> Links) SplitChain(InvocationExpressionSyntax last)
     {
         var links = new List<InvocationExpressionSyntax>();
-        ExpressionSyntax at = last;
-        while (at is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: var receiver } } link)
+        ExpressionSyntax current = last;
+        while (
+            current is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: var receiver } } link
+        )
         {
             links.Insert(0, link);
-            at = receiver;
+            current = receiver;
         }
 
-        return (at, links);
+        return (current, links);
     }
 
-    public static string NameOf(InvocationExpressionSyntax link) =>
-        ((MemberAccessExpressionSyntax)link.Expression).Name.Identifier.ValueText;
+    public static string GetMethodName(InvocationExpressionSyntax call) =>
+        ((MemberAccessExpressionSyntax)call.Expression).Name.Identifier.ValueText;
 
     /// <summary>Rebuilds a chain of calls on a different receiver.</summary>
-    public static ExpressionSyntax Apply(ExpressionSyntax receiver, IEnumerable<InvocationExpressionSyntax> links) =>
-        links.Aggregate(receiver, (at, link) =>
+    public static ExpressionSyntax RebuildChain(ExpressionSyntax receiver, IEnumerable<InvocationExpressionSyntax> calls) =>
+        calls.Aggregate(receiver, (at, link) =>
             link.WithExpression(((MemberAccessExpressionSyntax)link.Expression).WithExpression(at)).WithoutTrivia()
         );
 
     /// <summary>Returns true if the value of the expression is discarded, so that a fix may change its type.</summary>
-    public static bool IsDropped(ExpressionSyntax expression, SemanticModel model, CancellationToken cancellationToken) =>
+    public static bool IsResultDiscarded(ExpressionSyntax expression, SemanticModel model, CancellationToken cancellationToken) =>
         expression.Parent switch
         {
             ExpressionStatementSyntax => true,

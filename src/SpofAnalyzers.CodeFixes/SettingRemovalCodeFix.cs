@@ -5,14 +5,19 @@ namespace SpofAnalyzers.CodeFixes;
 /// <param name="title">The title of the code action.</param>
 public abstract class SettingRemovalCodeFix(string rule, string title) : SpofCodeFix(rule)
 {
-    protected sealed override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected sealed override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         var setting = node.FirstAncestorOrSelf<ExpressionSyntax>(n =>
             n is AssignmentExpressionSyntax or InvocationExpressionSyntax
         );
-        if (setting is not null && SettingRemoval.Without(root, setting) is { } without)
+        if (setting is not null && SettingRemover.RemoveSetting(root, setting) is { } without)
         {
-            Offer(context, diagnostic, title, () => without);
+            RegisterFix(context, diagnostic, title, () => without);
         }
 
         return Task.CompletedTask;

@@ -9,19 +9,24 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof1001CodeFix))]
 public sealed class Spof1001CodeFix() : SpofCodeFix("SPOF1001", "SPOF1002")
 {
-    public override FixAllProvider? GetFixAllProvider() => FixAllAddresses.Instance;
+    public override FixAllProvider? GetFixAllProvider() => AddressFixAllProvider.Instance;
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         var project = context.Document.Project;
-        var moves = await FixAllAddresses.MovesOfAsync(project, context.CancellationToken).ConfigureAwait(false);
+        var planner = await AddressFixAllProvider.CreatePlannerAsync(project, context.CancellationToken).ConfigureAwait(false);
         if (
             await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && moves.Next(diagnostic, node, model) is { } move
+            && planner.PlanMove(diagnostic, node, model) is { } move
         )
         {
             var solution = context.Document.WithSyntaxRoot(AddressMove.Apply(root, [move])).Project.Solution;
-            var changed = FixAllAddresses.WithSettings(solution, project, moves);
+            var changed = AddressFixAllProvider.ApplySettingsChanges(solution, project, planner);
             context.RegisterCodeFix(CodeAction.Create(move.Title, _ => Task.FromResult(changed), move.Title), diagnostic);
         }
     }

@@ -8,18 +8,23 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
 {
     private const string Title = "Read the region from configuration, with the current value as the default";
 
-    private const string Key = "AWS:Region";
+    private const string RegionKey = "AWS:Region";
 
     /// <summary>
     /// Matches the parts of a <c>RegionEndpoint</c> field name. For example, <c>EUWest1</c> is <c>eu-west-1</c>.
     /// </summary>
-    private static readonly Regex Field = new(
+    private static readonly Regex RegionFieldPattern = new(
         "^(?<area>US|EU|AP|SA|CA|AF|ME|IL|MX)(?<side>North|South|East|West|Central|Northeast|Northwest|Southeast|Southwest)(?<number>[0-9])$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
         TimeSpan.FromSeconds(1)
     );
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (node is ArgumentSyntax argument)
         {
@@ -28,7 +33,7 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
 
         if (
             await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || ConfigurationInScope.Find(node, model) is not { } configuration
+            || ConfigurationAccessGenerator.FindConfigurationExpression(node, model) is not { } configuration
         )
         {
             return;
@@ -36,24 +41,27 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
 
         switch (node)
         {
-            case MemberAccessExpressionSyntax { Name.Identifier.ValueText: var field } when SystemName(field) is { } name:
-                var read = ConfigurationInScope.Or(configuration, Key, "\"" + name + "\"");
-                OfferReplacement(context, diagnostic, Title, root, node, () =>
-                    Code.Expression("global::Amazon.RegionEndpoint.GetBySystemName(" + read + ")").WithTriviaFrom(node)
+            case MemberAccessExpressionSyntax { Name.Identifier.ValueText: var field }
+                when GetRegionSystemName(field) is { } name:
+                var read = ConfigurationAccessGenerator.FormatReadWithDefault(configuration, RegionKey, "\"" + name + "\"");
+                RegisterNodeReplacement(context, diagnostic, Title, root, node, () =>
+                    CodeSnippets
+                        .ParseExpression("global::Amazon.RegionEndpoint.GetBySystemName(" + read + ")")
+                        .WithTriviaFrom(node)
                 );
                 break;
             case LiteralExpressionSyntax literal
                 when literal.FirstAncestorOrSelf<InvocationExpressionSyntax>()
                     is { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetBySystemName" } }:
-                OfferReplacement(context, diagnostic, Title, root, node, () =>
-                    ConfigurationInScope.ReadOr(Key, literal, model).WithTriviaFrom(node)
+                RegisterNodeReplacement(context, diagnostic, Title, root, node, () =>
+                    ConfigurationAccessGenerator.CreateReadWithDefault(RegionKey, literal, model).WithTriviaFrom(node)
                 );
                 break;
         }
     }
 
-    private static string? SystemName(string field) =>
-        Field.Match(field) is { Success: true, Groups: var parts }
+    private static string? GetRegionSystemName(string field) =>
+        RegionFieldPattern.Match(field) is { Success: true, Groups: var parts }
             ? (parts["area"].Value + "-" + parts["side"].Value + "-" + parts["number"].Value).ToLowerInvariant()
             : null;
 }

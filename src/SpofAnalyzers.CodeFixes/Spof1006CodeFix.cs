@@ -6,32 +6,37 @@ public sealed class Spof1006CodeFix() : SpofCodeFix("SPOF1006")
 {
     private const string Title = "Enable passive health checks";
 
-    private const string Check =
+    private const string PassiveHealthCheckCode =
         "new global::Yarp.ReverseProxy.Configuration.HealthCheckConfig { Passive = new global::Yarp.ReverseProxy.Configuration.PassiveHealthCheckConfig { Enabled = true } }";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         // A health check does not help a cluster with one destination, and existing health check settings are left to the user.
         if (
             node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer }
-            && !Sets(initializer, "HealthCheck")
-            && Entries(initializer) > 1
+            && !HasPropertyAssignment(initializer, "HealthCheck")
+            && CountDestinations(initializer) > 1
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, initializer, () => WithCheck(initializer));
+            RegisterNodeReplacement(context, diagnostic, Title, root, initializer, () => AddPassiveHealthCheck(initializer));
         }
 
         return Task.CompletedTask;
     }
 
-    private static InitializerExpressionSyntax WithCheck(InitializerExpressionSyntax initializer)
+    private static InitializerExpressionSyntax AddPassiveHealthCheck(InitializerExpressionSyntax initializer)
     {
         var last = initializer.Expressions.Last();
         var check = SyntaxFactory
             .AssignmentExpression(
                 SyntaxKind.SimpleAssignmentExpression,
                 SyntaxFactory.IdentifierName("HealthCheck"),
-                Code.Expression(Check)
+                CodeSnippets.ParseExpression(PassiveHealthCheckCode)
             )
             .WithLeadingTrivia(last.GetLeadingTrivia())
             .WithTrailingTrivia(last.GetTrailingTrivia());
@@ -56,15 +61,16 @@ public sealed class Spof1006CodeFix() : SpofCodeFix("SPOF1006")
         );
     }
 
-    private static bool Sets(InitializerExpressionSyntax initializer, string property) =>
-        Value(initializer, property) is not null;
+    private static bool HasPropertyAssignment(InitializerExpressionSyntax initializer, string property) =>
+        FindAssignedValue(initializer, property) is not null;
 
-    private static int Entries(InitializerExpressionSyntax initializer) =>
-        Value(initializer, "Destinations") is BaseObjectCreationExpressionSyntax { Initializer.Expressions.Count: var count }
+    private static int CountDestinations(InitializerExpressionSyntax initializer) =>
+        FindAssignedValue(initializer, "Destinations")
+            is BaseObjectCreationExpressionSyntax { Initializer.Expressions.Count: var count }
             ? count
             : 0;
 
-    private static ExpressionSyntax? Value(InitializerExpressionSyntax initializer, string property) =>
+    private static ExpressionSyntax? FindAssignedValue(InitializerExpressionSyntax initializer, string property) =>
         initializer
             .Expressions.OfType<AssignmentExpressionSyntax>()
             .FirstOrDefault(a => a.Left is IdentifierNameSyntax name && name.Identifier.ValueText == property)

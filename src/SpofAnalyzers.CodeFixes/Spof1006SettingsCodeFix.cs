@@ -10,22 +10,24 @@ namespace SpofAnalyzers.CodeFixes;
     DocumentKinds = [nameof(TextDocumentKind.AdditionalDocument)],
     DocumentExtensions = [".json"]
 )]
-public sealed class Spof1006SettingsCodeFix() : SettingsCodeFix("SPOF1006", "Enable passive health checks")
+public sealed class Spof1006SettingsCodeFix() : SettingsFileCodeFix("SPOF1006", "Enable passive health checks")
 {
-    private protected override TextChange? Change(string source, JsonValue root, Diagnostic diagnostic) =>
+    private protected override TextChange? CreateTextChange(string source, JsonValue root, Diagnostic diagnostic) =>
         diagnostic.Properties.ContainsKey("lacksHealthCheck")
-        && Cluster(root, diagnostic.Location.SourceSpan.Start) is { } cluster
-        && !cluster.Members.Any(m => Is(m, "HealthCheck"))
-            ? JsonInsertion.Member(source, cluster, "true", "HealthCheck", "Passive", "Enabled")
+        && FindClusterObject(root, diagnostic.Location.SourceSpan.Start) is { } cluster
+        && !cluster.Members.Any(m => HasName(m, "HealthCheck"))
+            ? JsonTextEditor.AppendProperty(source, cluster, "true", "HealthCheck", "Passive", "Enabled")
             : null;
 
     /// <summary>Returns the cluster object whose <c>Destinations</c> property contains the offset, or null.</summary>
-    private static JsonValue? Cluster(JsonValue root, int at)
+    private static JsonValue? FindClusterObject(JsonValue root, int offset)
     {
         for (var value = root; value is { Kind: JsonKind.Object }; )
         {
-            var member = value.Members.FirstOrDefault(m => m.Value.At.Offset <= at && at < m.Value.At.Offset + m.Value.Length);
-            if (member is null || Is(member, "Destinations"))
+            var member = value.Members.FirstOrDefault(m =>
+                m.Value.Position.Offset <= offset && offset < m.Value.Position.Offset + m.Value.Length
+            );
+            if (member is null || HasName(member, "Destinations"))
             {
                 return member is null ? null : value;
             }
@@ -36,5 +38,5 @@ public sealed class Spof1006SettingsCodeFix() : SettingsCodeFix("SPOF1006", "Ena
         return null;
     }
 
-    private static bool Is(JsonMember member, string name) => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase);
+    private static bool HasName(JsonMember member, string name) => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase);
 }

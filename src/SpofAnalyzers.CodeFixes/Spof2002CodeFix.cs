@@ -6,63 +6,72 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2002CodeFix))]
 public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
 {
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
-        if (Value(diagnostic, "removeSetting") is { } setting)
+        if (GetDiagnosticProperty(diagnostic, "removeSetting") is { } setting)
         {
             if (
                 node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer }
                 && initializer.Expressions.FirstOrDefault(e =>
                     e is AssignmentExpressionSyntax { Left: IdentifierNameSyntax name } && name.Identifier.ValueText == setting
                 )
-                    is { } losing
+                    is { } conflictingAssignment
             )
             {
-                OfferReplacement(context, diagnostic, $"Remove '{setting}'", root, initializer, () =>
+                RegisterNodeReplacement(context, diagnostic, $"Remove '{setting}'", root, initializer, () =>
                     initializer
-                        .RemoveNode(losing, SyntaxRemoveOptions.KeepNoTrivia)!
+                        .RemoveNode(conflictingAssignment, SyntaxRemoveOptions.KeepNoTrivia)!
                         .WithAdditionalAnnotations(Formatter.Annotation)
                 );
             }
         }
         else if (
-            TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal
-            && Change(diagnostic, literal.Token.ValueText) is var (title, text)
+            ConnectionStringLiterals.FindLiteral(diagnostic, root) is { } literal
+            && FixConnectionString(diagnostic, literal.Token.ValueText) is var (title, text)
         )
         {
-            OfferReplacement(context, diagnostic, title, root, literal, () => literal.With(text));
+            RegisterNodeReplacement(context, diagnostic, title, root, literal, () => literal.WithStringValue(text));
         }
         else
         {
-            await SettingsEdit.TryOfferAsync(context, diagnostic, value => Change(diagnostic, value)).ConfigureAwait(false);
+            await ConnectionStringSettingsFix
+                .TryRegisterAsync(context, diagnostic, value => FixConnectionString(diagnostic, value))
+                .ConfigureAwait(false);
         }
     }
 
-    private static (string Title, string Text)? Change(Diagnostic diagnostic, string text)
+    private static (string Title, string Text)? FixConnectionString(Diagnostic diagnostic, string text)
     {
-        if (Value(diagnostic, "removeKeyword") is { } losing)
+        if (GetDiagnosticProperty(diagnostic, "removeKeyword") is { } conflictingKeyword)
         {
-            return ($"Remove '{losing}'", TextLiteral.Without(text, ';', losing));
+            return ($"Remove '{conflictingKeyword}'", ConnectionStringLiterals.RemoveOption(text, ';', conflictingKeyword));
         }
 
-        if (Value(diagnostic, "appendText") is { } more)
+        if (GetDiagnosticProperty(diagnostic, "appendText") is { } textToAppend)
         {
-            return ($"Add '{more.TrimStart(';')}'", text.TrimEnd(';', ' ') + more);
+            return ($"Add '{textToAppend.TrimStart(';')}'", text.TrimEnd(';', ' ') + textToAppend);
         }
 
-        if (Value(diagnostic, "respellKeyword") is { } respelled && respelled.IndexOf('=') is var equals and > 0)
+        if (GetDiagnosticProperty(diagnostic, "respellKeyword") is { } respelled && respelled.IndexOf('=') is var equals and > 0)
         {
-            var old = respelled.Substring(0, equals);
-            var known = respelled.Substring(equals + 1);
-            var pieces = TextLiteral
-                .Pieces(text, ';')
-                .Select(p => TextLiteral.Names(p, old) ? known + p.Substring(p.IndexOf('=')) : p);
-            return ($"Replace the keyword with '{known}'", string.Join(";", pieces));
+            var oldSpelling = respelled.Substring(0, equals);
+            var newSpelling = respelled.Substring(equals + 1);
+            var pieces = ConnectionStringLiterals
+                .SplitOutsideQuotes(text, ';')
+                .Select(p =>
+                    ConnectionStringLiterals.IsEntryForOption(p, oldSpelling) ? newSpelling + p.Substring(p.IndexOf('=')) : p
+                );
+            return ($"Replace the keyword with '{newSpelling}'", string.Join(";", pieces));
         }
 
         return null;
     }
 
-    private static string? Value(Diagnostic diagnostic, string property) =>
+    private static string? GetDiagnosticProperty(Diagnostic diagnostic, string property) =>
         diagnostic.Properties.TryGetValue(property, out var value) ? value : null;
 }

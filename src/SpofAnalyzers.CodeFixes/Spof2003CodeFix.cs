@@ -10,7 +10,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2003CodeFix))]
 public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 {
-    private const string Method = "EnableRetryOnFailure";
+    private const string EnableRetryMethodName = "EnableRetryOnFailure";
 
     private const string Title = "Retry transient faults with EnableRetryOnFailure";
 
@@ -18,10 +18,15 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 
     private const string TransactionHint = " (move explicit transactions into an execution strategy)";
 
-    private const string Warning =
+    private const string TransactionWarning =
         "A retrying execution strategy throws for transactions that start outside 'CreateExecutionStrategy().Execute'.";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
@@ -33,48 +38,56 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             return;
         }
 
-        if (diagnostic.Properties.ContainsKey(Spof2003.HostList))
+        if (diagnostic.Properties.ContainsKey(Spof2003.HostListPropertyKey))
         {
-            OfferStrategy(context, diagnostic, root, operation, options, model);
+            RegisterFailoverStrategyFix(context, diagnostic, root, operation, options, model);
             return;
         }
 
-        diagnostic.Properties.TryGetValue(Spof2003.ErrorNumber, out var errorNumber);
+        diagnostic.Properties.TryGetValue(Spof2003.ErrorNumberPropertyKey, out var errorNumber);
         if (diagnostic.AdditionalLocations.Count > 0)
         {
             if (
-                diagnostic.AdditionalLocations is [var place]
-                && place.SourceTree == root.SyntaxTree
-                && root.FindNode(place.SourceSpan, getInnermostNodeForTie: true) is InvocationExpressionSyntax enabled
-                && ForLostConnections(enabled, errorNumber!) is { } complete
+                diagnostic.AdditionalLocations is [var location]
+                && location.SourceTree == root.SyntaxTree
+                && root.FindNode(location.SourceSpan, getInnermostNodeForTie: true)
+                    is InvocationExpressionSyntax existingRetryCall
+                && AddRetriedErrorNumber(existingRetryCall, errorNumber!) is { } updatedRetryCall
             )
             {
-                OfferReplacement(context, diagnostic, Title, root, enabled, () => complete);
+                RegisterNodeReplacement(context, diagnostic, Title, root, existingRetryCall, () => updatedRetryCall);
             }
 
             return;
         }
 
-        var enable = Method + "(" + ErrorNumbers(((INamedTypeSymbol)options.Type).TypeArguments.Last(), errorNumber) + ")";
-        if (WithRetries(call, operation, options, enable, model, context.CancellationToken) is not { } retrying)
+        var enableRetryCall =
+            EnableRetryMethodName
+            + "("
+            + FormatErrorNumberArguments(((INamedTypeSymbol)options.Type).TypeArguments.Last(), errorNumber)
+            + ")";
+        if (
+            AddProviderOptionsCall(call, operation, options, enableRetryCall, model, context.CancellationToken)
+            is not { } callWithRetries
+        )
         {
             return;
         }
 
-        if (!diagnostic.Properties.ContainsKey(Spof2003.Transactions))
+        if (!diagnostic.Properties.ContainsKey(Spof2003.TransactionsPropertyKey))
         {
-            OfferReplacement(context, diagnostic, Title, root, call, () => retrying);
+            RegisterNodeReplacement(context, diagnostic, Title, root, call, () => callWithRetries);
             return;
         }
 
-        var warned = retrying.WithAdditionalAnnotations(WarningAnnotation.Create(Warning));
-        Offer(context, diagnostic, Title + TransactionHint, () => root.ReplaceNode(call, warned), repeatable: false);
+        var warned = callWithRetries.WithAdditionalAnnotations(WarningAnnotation.Create(TransactionWarning));
+        RegisterFix(context, diagnostic, Title + TransactionHint, () => root.ReplaceNode(call, warned), supportsFixAll: false);
     }
 
     /// <summary>
     /// Registers a fix that sets an execution strategy for host lists, and declares its class if it is missing.
     /// </summary>
-    private static void OfferStrategy(
+    private static void RegisterFailoverStrategyFix(
         CodeFixContext context,
         Diagnostic diagnostic,
         SyntaxNode root,
@@ -84,24 +97,24 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
     )
     {
         var call = (InvocationExpressionSyntax)operation.Syntax;
-        var argument = Code.FindFreeName("dependencies", model, call.SpanStart);
-        var setStrategy = $"ExecutionStrategy({argument} => new {FailoverStrategy.Name}({argument}))";
+        var argument = CodeSnippets.FindUnusedName("dependencies", model, call.SpanStart);
+        var setStrategy = $"ExecutionStrategy({argument} => new {FailoverStrategyGenerator.ClassName}({argument}))";
         var changed = diagnostic.AdditionalLocations switch
         {
-            [] => WithRetries(call, operation, options, setStrategy, model, context.CancellationToken),
-            [var place] when place.SourceTree == root.SyntaxTree && call.Span.Contains(place.SourceSpan) =>
-                FailoverStrategy.Replace(call, place, setStrategy),
+            [] => AddProviderOptionsCall(call, operation, options, setStrategy, model, context.CancellationToken),
+            [var location] when location.SourceTree == root.SyntaxTree && call.Span.Contains(location.SourceSpan) =>
+                FailoverStrategyGenerator.ReplaceRetryCall(call, location, setStrategy),
             _ => null,
         };
         if (changed is not null)
         {
-            var isRepeatable = !diagnostic.Properties.ContainsKey(Spof2003.Transactions);
+            var isRepeatable = !diagnostic.Properties.ContainsKey(Spof2003.TransactionsPropertyKey);
             var title = isRepeatable ? StrategyTitle : StrategyTitle + TransactionHint;
-            Offer(
+            RegisterFix(
                 context,
                 diagnostic,
                 title,
-                () => FailoverStrategy.Declare(root.ReplaceNode(call, changed), model, call.SpanStart),
+                () => FailoverStrategyGenerator.AddClassDeclaration(root.ReplaceNode(call, changed), model, call.SpanStart),
                 isRepeatable
             );
         }
@@ -111,7 +124,7 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
     /// Formats the arguments that add an error number to the retried errors. Older provider versions have only the overload with
     /// all parameters, which then gets the default values.
     /// </summary>
-    private static string ErrorNumbers(ITypeSymbol options, string? number)
+    private static string FormatErrorNumberArguments(ITypeSymbol options, string? number)
     {
         if (number is null)
         {
@@ -119,7 +132,7 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         }
 
         var hasErrorNumbersOverload = options
-            .GetMembers(Method)
+            .GetMembers(EnableRetryMethodName)
             .OfType<IMethodSymbol>()
             .Any(m => m.Parameters is [{ Name: "errorNumbersToAdd" }]);
         return hasErrorNumbersOverload
@@ -130,22 +143,22 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
     /// <summary>
     /// Adds an error number to a retry call. Returns null if the call has its own list, which the user must extend.
     /// </summary>
-    private static InvocationExpressionSyntax? ForLostConnections(InvocationExpressionSyntax enabled, string number)
+    private static InvocationExpressionSyntax? AddRetriedErrorNumber(InvocationExpressionSyntax retryCall, string number)
     {
-        var numbers = Code.Expression($"new[] {{ {number} }}");
-        var arguments = enabled.ArgumentList.Arguments;
+        var numbers = CodeSnippets.ParseExpression($"new[] {{ {number} }}");
+        var arguments = retryCall.ArgumentList.Arguments;
         return arguments.Count switch
         {
-            0 => enabled.AddArgumentListArguments(Named("errorNumbersToAdd", numbers)),
+            0 => retryCall.AddArgumentListArguments(CreateNamedArgument("errorNumbersToAdd", numbers)),
             1
                 when arguments[0]
                     is { NameColon.Name.Identifier.ValueText: "maxRetryCount" }
                         or { NameColon: null, Expression.RawKind: (int)SyntaxKind.NumericLiteralExpression } =>
-                enabled.AddArgumentListArguments(
-                    Named("maxRetryDelay", Code.Expression("System.TimeSpan.FromSeconds(30)")),
-                    Named("errorNumbersToAdd", numbers)
+                retryCall.AddArgumentListArguments(
+                    CreateNamedArgument("maxRetryDelay", CodeSnippets.ParseExpression("System.TimeSpan.FromSeconds(30)")),
+                    CreateNamedArgument("errorNumbersToAdd", numbers)
                 ),
-            3 when arguments[2].Expression.IsKind(SyntaxKind.NullLiteralExpression) => enabled.ReplaceNode(
+            3 when arguments[2].Expression.IsKind(SyntaxKind.NullLiteralExpression) => retryCall.ReplaceNode(
                 arguments[2].Expression,
                 numbers
             ),
@@ -153,42 +166,44 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         };
     }
 
-    private static ArgumentSyntax Named(string parameter, ExpressionSyntax value) =>
+    private static ArgumentSyntax CreateNamedArgument(string parameter, ExpressionSyntax value) =>
         SyntaxFactory.Argument(value).WithNameColon(SyntaxFactory.NameColon(parameter));
 
-    private static InvocationExpressionSyntax? WithRetries(
+    private static InvocationExpressionSyntax? AddProviderOptionsCall(
         InvocationExpressionSyntax call,
         IInvocationOperation operation,
         IParameterSymbol options,
-        string enable,
+        string optionsCall,
         SemanticModel model,
         CancellationToken cancellationToken
     )
     {
-        var given = operation.Arguments.FirstOrDefault(a =>
+        var existingArgument = operation.Arguments.FirstOrDefault(a =>
             a.Parameter?.Name == options.Name && a.ArgumentKind != ArgumentKind.DefaultValue
         );
-        if (given is null)
+        if (existingArgument is null)
         {
-            var name = FreeName(options.Name, model, call.SpanStart);
-            var callback = Code.Expression($"{name} => {name}.{enable}");
+            var name = CreateLambdaParameterName(options.Name, model, call.SpanStart);
+            var callback = CodeSnippets.ParseExpression($"{name} => {name}.{optionsCall}");
             var arguments = call.ArgumentList.Arguments;
-            var isNext =
+            var canPassPositionally =
                 arguments.All(argument => argument.NameColon is null)
                 && options.Ordinal == operation.Arguments.Count(a => a.ArgumentKind != ArgumentKind.DefaultValue);
-            return call.AddArgumentListArguments(isNext ? SyntaxFactory.Argument(callback) : Named(options.Name, callback));
+            return call.AddArgumentListArguments(
+                canPassPositionally ? SyntaxFactory.Argument(callback) : CreateNamedArgument(options.Name, callback)
+            );
         }
 
         return
-            given.Syntax is ArgumentSyntax { Expression: LambdaExpressionSyntax lambda }
-            && WithRetries(lambda, enable, model, cancellationToken) is { } retrying
+            existingArgument.Syntax is ArgumentSyntax { Expression: LambdaExpressionSyntax lambda }
+            && AddProviderOptionsCall(lambda, optionsCall, model, cancellationToken) is { } retrying
             ? call.ReplaceNode(lambda, retrying)
             : null;
     }
 
-    private static LambdaExpressionSyntax? WithRetries(
+    private static LambdaExpressionSyntax? AddProviderOptionsCall(
         LambdaExpressionSyntax lambda,
-        string enable,
+        string optionsCall,
         SemanticModel model,
         CancellationToken cancellationToken
     )
@@ -208,12 +223,14 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         {
             // A block with an early return is left to the user, because an appended statement might not run.
             case BlockSyntax block when !block.DescendantNodes().Any(n => n is ReturnStatementSyntax):
-                return lambda.WithBody(block.AddStatements(Code.Statement($"{parameter.Identifier.Text}.{enable};")));
+                return lambda.WithBody(
+                    block.AddStatements(CodeSnippets.ParseStatement($"{parameter.Identifier.Text}.{optionsCall};"))
+                );
             case InvocationExpressionSyntax
             or IdentifierNameSyntax
                 when lambda.Body is ExpressionSyntax body
                     && SymbolEqualityComparer.Default.Equals(model.GetTypeInfo(body, cancellationToken).Type, symbol.Type):
-                var chained = (InvocationExpressionSyntax)Code.Expression("it." + enable);
+                var chained = (InvocationExpressionSyntax)CodeSnippets.ParseExpression("it." + optionsCall);
                 return lambda.WithBody(
                     chained
                         .WithExpression(
@@ -232,7 +249,7 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         && name != "DbContextOptionsBuilder"
         && name.EndsWith("DbContextOptionsBuilder", StringComparison.Ordinal);
 
-    private static string FreeName(string parameter, SemanticModel model, int position)
+    private static string CreateLambdaParameterName(string parameter, SemanticModel model, int position)
     {
         var name = parameter.Substring(0, parameter.Length - "OptionsAction".Length);
         return model.LookupSymbols(position, name: name).IsEmpty ? name : name + "Options";

@@ -11,77 +11,90 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
 {
     private const string Title = "Run the transaction inside the execution strategy";
 
-    private const string Warning =
+    private const string SideEffectWarning =
         "The block can run more than once. Make sure that its side effects, such as sending email, are safe to repeat.";
 
-    private const string Namespace = "Microsoft.EntityFrameworkCore";
+    private const string EntityFrameworkNamespace = "Microsoft.EntityFrameworkCore";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
-            BuilderChainSyntax.CallOf(node) is not { Expression: MemberAccessExpressionSyntax { Expression: var database } } call
+            BuilderChainSyntax.GetInvocationForName(node)
+                is not { Expression: MemberAccessExpressionSyntax { Expression: var database } } call
             || !database
                 .DescendantNodesAndSelf()
                 .All(n => n is SimpleNameSyntax or MemberAccessExpressionSyntax or ThisExpressionSyntax)
             || call.FirstAncestorOrSelf<StatementSyntax>(s => s is LocalDeclarationStatementSyntax or UsingStatementSyntax)
                 is not { Parent: BlockSyntax block } first
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || RepeatableBlock.From(first, block, model) is not { } repeatable
+            || RetryableStatementRange.TryCreate(first, block, model) is not { } repeatable
         )
         {
             return;
         }
 
-        var changed = root.ReplaceNode(block, Wrapped(block, repeatable, database, StatementSplit.LineEnd(root)));
-        var final = Imports.With(changed, model, call.SpanStart, Namespace, "ExecutionStrategyExtensions");
-        Offer(context, diagnostic, Title, () => final);
+        var changed = root.ReplaceNode(
+            block,
+            WrapInExecutionStrategy(block, repeatable, database, StatementExpander.GetEndOfLine(root))
+        );
+        var final = UsingDirectiveEditor.AddUsingIfMissing(
+            changed,
+            model,
+            call.SpanStart,
+            EntityFrameworkNamespace,
+            "ExecutionStrategyExtensions"
+        );
+        RegisterFix(context, diagnostic, Title, () => final);
     }
 
-    private static BlockSyntax Wrapped(
+    private static BlockSyntax WrapInExecutionStrategy(
         BlockSyntax block,
-        RepeatableBlock repeatable,
+        RetryableStatementRange range,
         ExpressionSyntax database,
-        SyntaxTrivia line
+        SyntaxTrivia endOfLine
     )
     {
-        var moved = block.Statements.Skip(repeatable.First).Take(repeatable.Count).ToList();
-        var lead = moved[0].GetLeadingTrivia();
-        var indent = lead.LastOrDefault() is { RawKind: (int)SyntaxKind.WhitespaceTrivia } blanks
+        var moved = block.Statements.Skip(range.StartIndex).Take(range.Count).ToList();
+        var leadingTrivia = moved[0].GetLeadingTrivia();
+        var indent = leadingTrivia.LastOrDefault() is { RawKind: (int)SyntaxKind.WhitespaceTrivia } blanks
             ? blanks
             : SyntaxFactory.Whitespace("");
-        var statements = moved.Select(Indentation.Deeper).ToList();
-        statements[0] = statements[0].WithLeadingTrivia(indent, SyntaxFactory.Whitespace(Indentation.Step(indent)));
+        var statements = moved.Select(SyntaxIndenter.Indent).ToList();
+        statements[0] = statements[0].WithLeadingTrivia(indent, SyntaxFactory.Whitespace(SyntaxIndenter.GetIndentUnit(indent)));
         var body = SyntaxFactory.Block(
-            SyntaxFactory.Token(SyntaxFactory.TriviaList(indent), SyntaxKind.OpenBraceToken, SyntaxFactory.TriviaList(line)),
+            SyntaxFactory.Token(SyntaxFactory.TriviaList(indent), SyntaxKind.OpenBraceToken, SyntaxFactory.TriviaList(endOfLine)),
             SyntaxFactory.List(statements),
             SyntaxFactory.Token(SyntaxFactory.TriviaList(indent), SyntaxKind.CloseBraceToken, default)
         );
         var lambda = SyntaxFactory
             .ParenthesizedLambdaExpression(body)
             .WithAsyncKeyword(
-                repeatable.IsAsync
-                    ? SyntaxFactory.Token(SyntaxKind.AsyncKeyword).WithTrailingTrivia(SyntaxFactory.Space)
-                    : default
+                range.IsAsync ? SyntaxFactory.Token(SyntaxKind.AsyncKeyword).WithTrailingTrivia(SyntaxFactory.Space) : default
             )
             .WithArrowToken(
                 SyntaxFactory
                     .Token(SyntaxKind.EqualsGreaterThanToken)
                     .WithLeadingTrivia(SyntaxFactory.Space)
-                    .WithTrailingTrivia(line)
+                    .WithTrailingTrivia(endOfLine)
             );
         var run = SyntaxFactory.InvocationExpression(
             SyntaxFactory.ParseExpression(
-                database.WithoutTrivia() + ".CreateExecutionStrategy()." + (repeatable.IsAsync ? "ExecuteAsync" : "Execute")
+                database.WithoutTrivia() + ".CreateExecutionStrategy()." + (range.IsAsync ? "ExecuteAsync" : "Execute")
             ),
             SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(lambda)))
         );
-        ExpressionSyntax value = repeatable.IsAsync
+        ExpressionSyntax value = range.IsAsync
             ? SyntaxFactory.AwaitExpression(
                 SyntaxFactory.Token(SyntaxKind.AwaitKeyword).WithTrailingTrivia(SyntaxFactory.Space),
                 run
             )
             : run;
-        StatementSyntax statement = repeatable.ReturnsValue
+        StatementSyntax statement = range.ReturnsValue
             ? SyntaxFactory.ReturnStatement(
                 SyntaxFactory.Token(SyntaxKind.ReturnKeyword).WithTrailingTrivia(SyntaxFactory.Space),
                 value,
@@ -89,14 +102,14 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
             )
             : SyntaxFactory.ExpressionStatement(value);
         var placed = statement
-            .WithLeadingTrivia(lead)
-            .WithTrailingTrivia(line)
-            .WithAdditionalAnnotations(WarningAnnotation.Create(Warning));
+            .WithLeadingTrivia(leadingTrivia)
+            .WithTrailingTrivia(endOfLine)
+            .WithAdditionalAnnotations(WarningAnnotation.Create(SideEffectWarning));
         return block.WithStatements(
             SyntaxFactory.List([
-                .. block.Statements.Take(repeatable.First),
+                .. block.Statements.Take(range.StartIndex),
                 placed,
-                .. block.Statements.Skip(repeatable.First + repeatable.Count),
+                .. block.Statements.Skip(range.StartIndex + range.Count),
             ])
         );
     }

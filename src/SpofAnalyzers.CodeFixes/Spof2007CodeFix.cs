@@ -10,15 +10,23 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
 {
     private const string Title = "Remove the direct connection";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
-        if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal && Without(literal.Token.ValueText) is { } text)
+        if (
+            ConnectionStringLiterals.FindLiteral(diagnostic, root) is { } literal
+            && RemoveDirectConnection(literal.Token.ValueText) is { } text
+        )
         {
-            OfferReplacement(context, diagnostic, Title, root, literal, () => literal.With(text));
+            RegisterNodeReplacement(context, diagnostic, Title, root, literal, () => literal.WithStringValue(text));
         }
         else if (node is AssignmentExpressionSyntax { Parent: InitializerExpressionSyntax initializer })
         {
-            OfferReplacement(context, diagnostic, Title, root, initializer, () =>
+            RegisterNodeReplacement(context, diagnostic, Title, root, initializer, () =>
                 initializer.RemoveNode(node, SyntaxRemoveOptions.KeepNoTrivia)!.WithAdditionalAnnotations(Formatter.Annotation)
             );
         }
@@ -30,12 +38,16 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
         )
         {
             SyntaxNode removed = statement.Parent is GlobalStatementSyntax global ? global : statement;
-            Offer(context, diagnostic, Title, () => root.RemoveNode(removed, SyntaxRemoveOptions.KeepUnbalancedDirectives)!);
+            RegisterFix(context, diagnostic, Title, () =>
+                root.RemoveNode(removed, SyntaxRemoveOptions.KeepUnbalancedDirectives)!
+            );
         }
         else
         {
-            await SettingsEdit
-                .TryOfferAsync(context, diagnostic, value => Without(value) is { } fixedValue ? (Title, fixedValue) : null)
+            await ConnectionStringSettingsFix
+                .TryRegisterAsync(context, diagnostic, value =>
+                    RemoveDirectConnection(value) is { } fixedValue ? (Title, fixedValue) : null
+                )
                 .ConfigureAwait(false);
         }
     }
@@ -43,7 +55,7 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
     /// <summary>
     /// Returns the connection string without <c>directConnection=true</c>, or null if it does not have that option.
     /// </summary>
-    private static string? Without(string text)
+    private static string? RemoveDirectConnection(string text)
     {
         const string Option = "directConnection=true";
         var at = text.IndexOf(Option, StringComparison.OrdinalIgnoreCase);

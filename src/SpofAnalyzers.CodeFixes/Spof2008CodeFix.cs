@@ -10,11 +10,18 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
 {
     private const string Title = "Keep reconnecting until Redis is available (abortConnect=false)";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
-        if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal && !IsShared(literal, root))
+        if (ConnectionStringLiterals.FindLiteral(diagnostic, root) is { } literal && !IsSharedWithOtherCode(literal, root))
         {
-            OfferReplacement(context, diagnostic, Title, root, literal, () => literal.With(WithOption(literal.Token.ValueText)));
+            RegisterNodeReplacement(context, diagnostic, Title, root, literal, () =>
+                literal.WithStringValue(DisableAbortConnectInString(literal.Token.ValueText))
+            );
         }
         else if (
             diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } place
@@ -22,28 +29,35 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
             && root.FindNode(place.SourceSpan, getInnermostNodeForTie: true) is BaseObjectCreationExpressionSyntax creation
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, creation, () => WithSetting(creation));
+            RegisterNodeReplacement(context, diagnostic, Title, root, creation, () => DisableAbortConnectInInitializer(creation));
         }
         else if (
-            !await SettingsEdit.TryOfferAsync(context, diagnostic, value => (Title, WithOption(value))).ConfigureAwait(false)
+            !await ConnectionStringSettingsFix
+                .TryRegisterAsync(context, diagnostic, value => (Title, DisableAbortConnectInString(value)))
+                .ConfigureAwait(false)
         )
         {
-            await OfferCallbackAsync(context, diagnostic, root, node).ConfigureAwait(false);
+            await RegisterCallbackFixAsync(context, diagnostic, root, node).ConfigureAwait(false);
         }
     }
 
     /// <summary>Returns true if the literal is the value of a variable that other code reads too.</summary>
-    private static bool IsShared(LiteralExpressionSyntax literal, SyntaxNode root) =>
+    private static bool IsSharedWithOtherCode(LiteralExpressionSyntax literal, SyntaxNode root) =>
         literal.Parent?.Parent is VariableDeclaratorSyntax { Identifier.ValueText: var variable }
         && root.DescendantNodes().OfType<IdentifierNameSyntax>().Count(name => name.Identifier.ValueText == variable) > 1;
 
-    private static string WithOption(string configuration) =>
-        TextLiteral.Without(configuration, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
+    private static string DisableAbortConnectInString(string configuration) =>
+        ConnectionStringLiterals.RemoveOption(configuration, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
 
     /// <summary>
     /// Registers a fix that sets the option in a callback, for a string that comes from the deployment. Needs the overload.
     /// </summary>
-    private static async Task OfferCallbackAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    private static async Task RegisterCallbackFixAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { ArgumentList.Arguments.Count: 1 } call
@@ -53,26 +67,28 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
             return;
         }
 
-        var name = Code.FindFreeName("options", model, call.SpanStart);
+        var name = CodeSnippets.FindUnusedName("options", model, call.SpanStart);
         var changed = call.AddArgumentListArguments(
-            SyntaxFactory.Argument(Code.Expression($"{name} => {name}.AbortOnConnectFail = false"))
+            SyntaxFactory.Argument(CodeSnippets.ParseExpression($"{name} => {name}.AbortOnConnectFail = false"))
         );
         if (model.GetSpeculativeSymbolInfo(call.SpanStart, changed, SpeculativeBindingOption.BindAsExpression).Symbol is not null)
         {
-            OfferReplacement(context, diagnostic, Title, root, call, () => changed);
+            RegisterNodeReplacement(context, diagnostic, Title, root, call, () => changed);
         }
     }
 
-    private static BaseObjectCreationExpressionSyntax WithSetting(BaseObjectCreationExpressionSyntax creation)
+    private static BaseObjectCreationExpressionSyntax DisableAbortConnectInInitializer(
+        BaseObjectCreationExpressionSyntax creation
+    )
     {
-        var setting = Code.Expression("AbortOnConnectFail = false");
+        var setting = CodeSnippets.ParseExpression("AbortOnConnectFail = false");
         if (creation.Initializer is { } initializer)
         {
             // The whitespace before the closing brace is trivia of the last expression, and must move after the new one.
             var last = initializer.Expressions.LastOrDefault();
-            var isTrailing = last is not null && initializer.Expressions.SeparatorCount == initializer.Expressions.Count;
+            var hasTrailingComma = last is not null && initializer.Expressions.SeparatorCount == initializer.Expressions.Count;
             var expressions =
-                last is null || isTrailing
+                last is null || hasTrailingComma
                     ? initializer.Expressions.Add(setting)
                     : initializer
                         .Expressions.Replace(last, last.WithoutTrailingTrivia())

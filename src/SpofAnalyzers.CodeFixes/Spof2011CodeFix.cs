@@ -9,11 +9,16 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
 {
     private const string Title = "Use a multi-node pool (add the other nodes manually)";
 
-    private static readonly ImmutableDictionary<string, string> Pools = ImmutableDictionary<string, string>
+    private static readonly ImmutableDictionary<string, string> MultiNodePoolNames = ImmutableDictionary<string, string>
         .Empty.Add("SingleNodePool", "StaticNodePool")
         .Add("SingleNodeConnectionPool", "StaticConnectionPool");
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             node.FirstAncestorOrSelf<ObjectCreationExpressionSyntax>()
@@ -21,20 +26,22 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
                     Initializer: null,
                     ArgumentList.Arguments: [{ Expression: not ImplicitObjectCreationExpressionSyntax } only]
                 } creation
-            && NameOf(creation.Type) is { } name
-            && Pools.TryGetValue(name.Identifier.ValueText, out var pool)
+            && GetSimpleName(creation.Type) is { } name
+            && MultiNodePoolNames.TryGetValue(name.Identifier.ValueText, out var pool)
             && await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && MayBeAnotherPool(creation, model, context.CancellationToken)
+            && CanChangePoolType(creation, model, context.CancellationToken)
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, creation, () =>
+            RegisterNodeReplacement(context, diagnostic, Title, root, creation, () =>
                 creation
                     .WithType(creation.Type.ReplaceNode(name, SyntaxFactory.IdentifierName(pool).WithTriviaFrom(name)))
                     .WithArgumentList(
                         SyntaxFactory.ArgumentList(
                             SyntaxFactory.SingletonSeparatedList(
                                 SyntaxFactory.Argument(
-                                    Code.Expression("new[] { " + only.Expression.WithoutTrivia().ToFullString() + " }")
+                                    CodeSnippets.ParseExpression(
+                                        "new[] { " + only.Expression.WithoutTrivia().ToFullString() + " }"
+                                    )
                                 )
                             )
                         )
@@ -44,7 +51,7 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
         }
     }
 
-    private static IdentifierNameSyntax? NameOf(TypeSyntax type) =>
+    private static IdentifierNameSyntax? GetSimpleName(TypeSyntax type) =>
         type switch
         {
             IdentifierNameSyntax name => name,
@@ -53,7 +60,7 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
         };
 
     /// <summary>Returns true if the target is a base pool type or <c>var</c>, so that another pool type also compiles.</summary>
-    private static bool MayBeAnotherPool(
+    private static bool CanChangePoolType(
         ObjectCreationExpressionSyntax creation,
         SemanticModel model,
         CancellationToken cancellationToken

@@ -6,12 +6,17 @@ public sealed class Spof2012CodeFix() : SpofCodeFix("SPOF2012")
 {
     private const string Title = "Use three replicas (requires three nodes; existing data is not changed)";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         // Change only a literal, because a named constant may be used elsewhere.
         if (node is LiteralExpressionSyntax literal)
         {
-            OfferReplacement(context, diagnostic, Title, root, literal, () =>
+            RegisterNodeReplacement(context, diagnostic, Title, root, literal, () =>
                 SyntaxFactory
                     .LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
                     .WithTriviaFrom(literal)

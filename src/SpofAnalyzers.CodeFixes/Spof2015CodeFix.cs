@@ -9,10 +9,15 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
     private const string Title = "Declare a quorum queue (delete or rename an existing queue first)";
 
     // Use the literal instead of Headers.XQueueType, which version 6 lacks. Confluent.Kafka also has a type named Headers.
-    private const string Arguments =
+    private const string QuorumQueueArgumentsCode =
         "new global::System.Collections.Generic.Dictionary<string, object?> { [\"x-queue-type\"] = \"quorum\" }";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList: var list }
@@ -20,7 +25,7 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
             && AddQueueType(durable) is { } quorum
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, list, () => quorum);
+            RegisterNodeReplacement(context, diagnostic, Title, root, list, () => quorum);
         }
 
         return Task.CompletedTask;
@@ -41,20 +46,20 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
     /// </summary>
     private static ArgumentListSyntax? AddQueueType(ArgumentListSyntax list)
     {
-        var given = list.Arguments.FirstOrDefault(a =>
+        var nullArgument = list.Arguments.FirstOrDefault(a =>
             a.Expression.IsKind(SyntaxKind.NullLiteralExpression)
             && a.NameColon is null or { Name.Identifier.ValueText: "arguments" }
         );
-        if (given is not null)
+        if (nullArgument is not null)
         {
-            return list.ReplaceNode(given.Expression, Code.Expression(Arguments));
+            return list.ReplaceNode(nullArgument.Expression, CodeSnippets.ParseExpression(QuorumQueueArgumentsCode));
         }
 
         var name = SyntaxFactory.NameColon("arguments").WithTrailingTrivia(SyntaxFactory.Space);
         return
             list.Arguments.Count >= 4
             && list.Arguments.Skip(4).All(a => a.NameColon is { Name.Identifier.ValueText: not "arguments" })
-            ? list.AddArguments(SyntaxFactory.Argument(name, default, Code.Expression(Arguments)))
+            ? list.AddArguments(SyntaxFactory.Argument(name, default, CodeSnippets.ParseExpression(QuorumQueueArgumentsCode)))
             : null;
     }
 }

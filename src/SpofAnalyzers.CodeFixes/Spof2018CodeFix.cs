@@ -11,7 +11,12 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
 {
     private const string Title = "Treat a cache failure as a miss";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             node.FirstAncestorOrSelf<StatementSyntax>()
@@ -21,16 +26,16 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
                     UsingKeyword.RawKind: 0,
                     Declaration.Variables: [{ Initializer.Value: var value } variable]
                 } read
-            || !IsOnly(value, node)
+            || !IsDirectCallResult(value, node)
             || diagnostic.AdditionalLocations is not [var source, var place, ..]
             || root.FindNode(place.SourceSpan).FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax write
-            || !IsOnly(write.Expression, root.FindNode(place.SourceSpan))
+            || !IsDirectCallResult(write.Expression, root.FindNode(place.SourceSpan))
             || write.Span.Contains(source.SourceSpan)
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
             || model.GetDeclaredSymbol(variable, context.CancellationToken)
                 is not ILocalSymbol { Type: { Name: not (nameof(Task) or nameof(ValueTask)) } type }
             || type is IArrayTypeSymbol { ElementType.SpecialType: not SpecialType.System_Byte }
-            || !CanGuard(value, write.Expression, model)
+            || !CanWrapInTryCatch(value, write.Expression, model)
         )
         {
             return;
@@ -39,23 +44,23 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
         var local = variable.Identifier.Text;
         var typeName = type.WithNullableAnnotation(NullableAnnotation.None).ToMinimalDisplayString(model, read.SpanStart);
         var isNullable = type.IsReferenceType && model.GetNullableContext(read.SpanStart).AnnotationsEnabled();
-        var declaration = Code.Statement($"{typeName}{(isNullable ? "?" : "")} {local} = default;");
-        Offer(context, diagnostic, Title, () =>
+        var declaration = CodeSnippets.ParseStatement($"{typeName}{(isNullable ? "?" : "")} {local} = default;");
+        RegisterFix(context, diagnostic, Title, () =>
         {
-            var line = StatementSplit.LineEnd(root);
+            var line = StatementExpander.GetEndOfLine(root);
             var editor = new SyntaxEditor(root, context.Document.Project.Solution.Services);
             editor.InsertBefore(read, declaration.WithLeadingTrivia(read.GetLeadingTrivia()).WithTrailingTrivia(line));
-            editor.ReplaceNode(read, Guard($"{local} = {value};", "The cache is unavailable, so this is a miss.", read));
+            editor.ReplaceNode(read, WrapInTryCatch($"{local} = {value};", "The cache is unavailable, so this is a miss.", read));
             editor.ReplaceNode(
                 write,
-                Guard(write.ToString(), "The value is cached by a later request.", write)
+                WrapInTryCatch(write.ToString(), "The value is cached by a later request.", write)
                     .WithLeadingTrivia(write.GetLeadingTrivia())
             );
             return editor.GetChangedRoot();
 
-            StatementSyntax Guard(string statement, string comment, StatementSyntax old)
+            StatementSyntax WrapInTryCatch(string statement, string comment, StatementSyntax old)
             {
-                var name = Code.FindFreeName("exception", model, old.SpanStart);
+                var name = CodeSnippets.FindUnusedName("exception", model, old.SpanStart);
                 var filter =
                     ((CSharpParseOptions)root.SyntaxTree.Options).LanguageVersion >= LanguageVersion.CSharp9
                         ? $"{name} is not global::System.OperationCanceledException"
@@ -71,7 +76,8 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
                     "// " + comment,
                     "}",
                 ];
-                return Code.Statement(string.Join(line.ToString(), lines))
+                return CodeSnippets
+                    .ParseStatement(string.Join(line.ToString(), lines))
                     .WithTrailingTrivia(old.GetTrailingTrivia())
                     .WithAdditionalAnnotations(Formatter.Annotation);
             }
@@ -81,7 +87,7 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
     /// <summary>
     /// Returns true if the catch blocks would hide only cache failures, and no other use of the cache is unprotected.
     /// </summary>
-    private static bool CanGuard(ExpressionSyntax read, ExpressionSyntax write, SemanticModel model)
+    private static bool CanWrapInTryCatch(ExpressionSyntax read, ExpressionSyntax write, SemanticModel model)
     {
         var hasSideEffects = read.DescendantNodes()
             .Concat(write.DescendantNodes())
@@ -106,6 +112,6 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
     }
 
     /// <summary>Returns true if a value is the result of the reported call itself, so that its default means a miss.</summary>
-    private static bool IsOnly(ExpressionSyntax value, SyntaxNode name) =>
+    private static bool IsDirectCallResult(ExpressionSyntax value, SyntaxNode name) =>
         ((value as AwaitExpressionSyntax)?.Expression ?? value) == name.FirstAncestorOrSelf<InvocationExpressionSyntax>();
 }

@@ -8,86 +8,103 @@ namespace SpofAnalyzers.CodeFixes;
 public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
 {
     private const string Title = "Add the standard resilience handler";
-    private const string MissingTitle = "Install package " + ResilienceCode.Package + " to add the standard resilience handler";
+    private const string MissingPackageTitle =
+        "Install package " + ResilienceHandlerGenerator.PackageName + " to add the standard resilience handler";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             diagnostic.Properties.Contains("dependencyKind", "grpc")
             || diagnostic.Properties.Contains("hasLongTimeout", "true")
-            || BuilderChainSyntax.CallOf(node) is not { } registration
+            || BuilderChainSyntax.GetInvocationForName(node) is not { } registration
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || BuilderChainSyntax.LastBuilder(registration, model, context.CancellationToken) is not { } chain
+            || BuilderChainSyntax.GetLastBuilderCall(registration, model, context.CancellationToken) is not { } chain
         )
         {
             return;
         }
 
-        var readsOnly = diagnostic.Properties.TryGetValue("readsOnly", out var reads) && reads == "true";
-        if (Changed(root, chain, readsOnly, model, context.CancellationToken) is not { } changed)
+        var isReadOnlyClient = diagnostic.Properties.TryGetValue("readsOnly", out var reads) && reads == "true";
+        if (AddResilienceHandler(root, chain, isReadOnlyClient, model, context.CancellationToken) is not { } changed)
         {
             return;
         }
 
-        if (!ResilienceCode.Resolves(model.Compilation))
+        if (!ResilienceHandlerGenerator.IsPackageReferenced(model.Compilation))
         {
             // The fix would not compile without the package, so offer an action that changes nothing and names the package.
-            Offer(context, diagnostic, MissingTitle, () => root, repeatable: false);
+            RegisterFix(context, diagnostic, MissingPackageTitle, () => root, supportsFixAll: false);
             return;
         }
 
-        var title = readsOnly ? Title : Title + " (no retries for unsafe methods)";
-        var final = readsOnly ? changed : ResilienceCode.WithImport(changed, model, chain.SpanStart);
-        Offer(context, diagnostic, title, () => final);
+        var title = isReadOnlyClient ? Title : Title + " (no retries for unsafe methods)";
+        var final = isReadOnlyClient ? changed : ResilienceHandlerGenerator.AddResilienceUsing(changed, model, chain.SpanStart);
+        RegisterFix(context, diagnostic, title, () => final);
 
-        var withFallback = FallbackCode.Add(
+        var withFallback = FallbackHandlerGenerator.AddFallbackHandler(
             root,
             registration,
-            b => ResilienceCode.AddStandardHandler(b, readsOnly),
+            b => ResilienceHandlerGenerator.AddStandardHandler(b, isReadOnlyClient),
             model,
             context.CancellationToken
         );
         if (diagnostic.Id == "SPOF3001" && withFallback is not null)
         {
-            var imported = readsOnly ? withFallback : ResilienceCode.WithImport(withFallback, model, chain.SpanStart);
-            Offer(context, diagnostic, Title + " and a fallback to complete", () => imported, repeatable: false);
+            var imported = isReadOnlyClient
+                ? withFallback
+                : ResilienceHandlerGenerator.AddResilienceUsing(withFallback, model, chain.SpanStart);
+            RegisterFix(context, diagnostic, Title + " and a fallback to complete", () => imported, supportsFixAll: false);
         }
     }
 
-    private static SyntaxNode? Changed(
+    private static SyntaxNode? AddResilienceHandler(
         SyntaxNode root,
         InvocationExpressionSyntax chain,
-        bool readsOnly,
+        bool isReadOnlyClient,
         SemanticModel model,
         CancellationToken cancellationToken
     )
     {
-        if (BuilderChainSyntax.IsDropped(chain, model, cancellationToken))
+        if (BuilderChainSyntax.IsResultDiscarded(chain, model, cancellationToken))
         {
             return
-                DiscoveryOrder.Statements(chain, _ => false, b => ResilienceCode.AddStandardHandler(b, readsOnly), model)
+                ServiceDiscoveryChainSplitter.SplitIntoStatements(
+                    chain,
+                    _ => false,
+                    b => ResilienceHandlerGenerator.AddStandardHandler(b, isReadOnlyClient),
+                    model
+                )
                     is { } statements
-                ? StatementSplit.Replace(root, chain, statements)
-                : root.ReplaceNode(chain, ResilienceCode.AddStandardHandler(chain, readsOnly));
+                ? StatementExpander.ReplaceWithStatements(root, chain, statements)
+                : root.ReplaceNode(chain, ResilienceHandlerGenerator.AddStandardHandler(chain, isReadOnlyClient));
         }
 
         // In "var client = services.AddHttpClient(…)", the local must remain a client builder, so add a separate statement.
         if (
             chain.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable }
             || variable.Parent?.Parent is not LocalDeclarationStatementSyntax declaration
-            || DiscoveryOrder.Holds(BuilderChainSyntax.Links(chain).Links)
+            || ServiceDiscoveryChainSplitter.ContainsServiceDiscovery(BuilderChainSyntax.SplitChain(chain).Links)
         )
         {
             return null;
         }
 
         var builder = SyntaxFactory.IdentifierName(variable.Identifier.WithoutTrivia());
-        return After(root, declaration, SyntaxFactory.ExpressionStatement(ResilienceCode.AddStandardHandler(builder, readsOnly)));
+        return InsertStatementAfter(
+            root,
+            declaration,
+            SyntaxFactory.ExpressionStatement(ResilienceHandlerGenerator.AddStandardHandler(builder, isReadOnlyClient))
+        );
     }
 
-    private static SyntaxNode? After(SyntaxNode root, StatementSyntax statement, StatementSyntax added)
+    private static SyntaxNode? InsertStatementAfter(SyntaxNode root, StatementSyntax statement, StatementSyntax added)
     {
-        var placed = added.WithoutLeadingTrivia().WithTrailingTrivia(StatementSplit.LineEnd(root));
+        var placed = added.WithoutLeadingTrivia().WithTrailingTrivia(StatementExpander.GetEndOfLine(root));
         return statement.Parent switch
         {
             BlockSyntax => root.InsertNodesAfter(

@@ -12,16 +12,22 @@ public sealed class Spof3002CodeFix() : SpofCodeFix("SPOF3002")
     /// <summary>Returns null, because each fallback needs a decision by the user and should not be added in bulk.</summary>
     public override FixAllProvider? GetFixAllProvider() => null;
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             diagnostic.Properties.Contains("canAddFallback", "true")
-            && BuilderChainSyntax.CallOf(node) is { } registration
+            && BuilderChainSyntax.GetInvocationForName(node) is { } registration
             && await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && FallbackCode.Add(root, registration, addHandler: null, model, context.CancellationToken) is { } changed
+            && FallbackHandlerGenerator.AddFallbackHandler(root, registration, addHandler: null, model, context.CancellationToken)
+                is { } changed
         )
         {
-            Offer(context, diagnostic, Title, () => changed, repeatable: false);
+            RegisterFix(context, diagnostic, Title, () => changed, supportsFixAll: false);
         }
     }
 }

@@ -6,15 +6,20 @@ public sealed class Spof3003CodeFix() : SpofCodeFix("SPOF3003")
 {
     private const string Title = "Replace with the standard resilience handler (no retries for unsafe methods)";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
-            BuilderChainSyntax.CallOf(node)
+            BuilderChainSyntax.GetInvocationForName(node)
                 is not { Expression: MemberAccessExpressionSyntax { Expression: var builder } } handler
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || !ResilienceCode.Resolves(model.Compilation)
-            || !BuilderChainSyntax.IsBuilder(builder, model, context.CancellationToken)
-            || !BuilderChainSyntax.IsDropped(handler, model, context.CancellationToken)
+            || !ResilienceHandlerGenerator.IsPackageReferenced(model.Compilation)
+            || !BuilderChainSyntax.IsHttpClientBuilder(builder, model, context.CancellationToken)
+            || !BuilderChainSyntax.IsResultDiscarded(handler, model, context.CancellationToken)
         )
         {
             return;
@@ -25,8 +30,16 @@ public sealed class Spof3003CodeFix() : SpofCodeFix("SPOF3003")
             .WithExpression(
                 access.WithName(Microsoft.CodeAnalysis.CSharp.SyntaxFactory.IdentifierName("AddStandardResilienceHandler"))
             )
-            .WithArgumentList(ResilienceCode.StandardArguments(readsOnly: false).WithTriviaFrom(handler.ArgumentList));
-        var changed = ResilienceCode.WithImport(root.ReplaceNode(handler, standard), model, handler.SpanStart);
-        Offer(context, diagnostic, Title, () => changed);
+            .WithArgumentList(
+                ResilienceHandlerGenerator
+                    .CreateStandardHandlerArguments(isReadOnlyClient: false)
+                    .WithTriviaFrom(handler.ArgumentList)
+            );
+        var changed = ResilienceHandlerGenerator.AddResilienceUsing(
+            root.ReplaceNode(handler, standard),
+            model,
+            handler.SpanStart
+        );
+        RegisterFix(context, diagnostic, Title, () => changed);
     }
 }

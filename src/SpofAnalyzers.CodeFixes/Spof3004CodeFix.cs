@@ -6,11 +6,16 @@ public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
 {
     private const string Title = "Remove the inner resilience handler";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             diagnostic.Severity == DiagnosticSeverity.Info // The outer handler is not visible to the analyzer.
-            || BuilderChainSyntax.CallOf(node)
+            || BuilderChainSyntax.GetInvocationForName(node)
                 is not { Expression: MemberAccessExpressionSyntax { Expression: var builder } } handler
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
         )
@@ -21,15 +26,15 @@ public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
         // Also remove the calls that configure the handler. Calls on the client builder are kept.
         ExpressionSyntax removed = handler;
         while (
-            !BuilderChainSyntax.IsBuilder(removed, model, context.CancellationToken)
-            && BuilderChainSyntax.Next(removed) is { } next
+            !BuilderChainSyntax.IsHttpClientBuilder(removed, model, context.CancellationToken)
+            && BuilderChainSyntax.GetNextCall(removed) is { } next
         )
         {
             removed = next;
         }
 
-        var isBuilder = BuilderChainSyntax.IsBuilder(removed, model, context.CancellationToken);
-        if (!isBuilder && !BuilderChainSyntax.IsDropped(removed, model, context.CancellationToken))
+        var isBuilder = BuilderChainSyntax.IsHttpClientBuilder(removed, model, context.CancellationToken);
+        if (!isBuilder && !BuilderChainSyntax.IsResultDiscarded(removed, model, context.CancellationToken))
         {
             return;
         }
@@ -46,7 +51,7 @@ public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
         }
         if (changed is not null)
         {
-            Offer(context, diagnostic, Title, () => changed);
+            RegisterFix(context, diagnostic, Title, () => changed);
         }
     }
 }

@@ -9,25 +9,34 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
 {
     private const string Title = "Add resilience before service discovery";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
-            BuilderChainSyntax.CallOf(node) is not { } handler
+            BuilderChainSyntax.GetInvocationForName(node) is not { } handler
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || diagnostic.AdditionalLocations.FirstOrDefault() is not { IsInSource: true } discovery
-            || discovery.SourceTree != root.SyntaxTree
-            || BuilderChainSyntax.CallOf(root.FindNode(discovery.SourceSpan, getInnermostNodeForTie: true)) is not { } found
-            || (InChain(root, handler, found, model, context.CancellationToken) ?? Swapped(root, handler, found))
+            || diagnostic.AdditionalLocations.FirstOrDefault() is not { IsInSource: true } discoveryLocation
+            || discoveryLocation.SourceTree != root.SyntaxTree
+            || BuilderChainSyntax.GetInvocationForName(root.FindNode(discoveryLocation.SourceSpan, getInnermostNodeForTie: true))
+                is not { } discoveryCall
+            || (
+                ReorderWithinChain(root, handler, discoveryCall, model, context.CancellationToken)
+                ?? SwapStatements(root, handler, discoveryCall)
+            )
                 is not { } changed
         )
         {
             return;
         }
 
-        Offer(context, diagnostic, Title, () => changed);
+        RegisterFix(context, diagnostic, Title, () => changed);
     }
 
-    private static SyntaxNode? InChain(
+    private static SyntaxNode? ReorderWithinChain(
         SyntaxNode root,
         InvocationExpressionSyntax handler,
         InvocationExpressionSyntax discovery,
@@ -36,34 +45,38 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
     )
     {
         var chain = handler;
-        while (BuilderChainSyntax.Next(chain) is { } next)
+        while (BuilderChainSyntax.GetNextCall(chain) is { } next)
         {
             chain = next;
         }
 
         if (
             !handler.Span.Contains(discovery.Span)
-            || !BuilderChainSyntax.Links(handler).Links.Contains(discovery)
-            || BuilderChainSyntax.IsBuilder(handler, model, cancellationToken)
-            || !BuilderChainSyntax.IsDropped(chain, model, cancellationToken)
+            || !BuilderChainSyntax.SplitChain(handler).Links.Contains(discovery)
+            || BuilderChainSyntax.IsHttpClientBuilder(handler, model, cancellationToken)
+            || !BuilderChainSyntax.IsResultDiscarded(chain, model, cancellationToken)
         )
         {
             return null;
         }
 
-        var statements = DiscoveryOrder.Statements(chain, call => call == handler, null, model);
-        return statements is null ? null : StatementSplit.Replace(root, chain, statements);
+        var statements = ServiceDiscoveryChainSplitter.SplitIntoStatements(chain, call => call == handler, null, model);
+        return statements is null ? null : StatementExpander.ReplaceWithStatements(root, chain, statements);
     }
 
     /// <summary>Swaps two statements that are in the same block and use the same builder. Otherwise, returns null.</summary>
-    private static SyntaxNode? Swapped(SyntaxNode root, InvocationExpressionSyntax handler, InvocationExpressionSyntax discovery)
+    private static SyntaxNode? SwapStatements(
+        SyntaxNode root,
+        InvocationExpressionSyntax handler,
+        InvocationExpressionSyntax discovery
+    )
     {
         if (
             discovery.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax first
             || handler.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax second
             || first == second
-            || HeadOf(first) is not { } builder
-            || HeadOf(second) is not { } other
+            || GetBuilderVariableName(first) is not { } builder
+            || GetBuilderVariableName(second) is not { } other
             || builder != other
         )
         {
@@ -82,9 +95,9 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
         return root.ReplaceNodes([first, second], (old, _) => (old == first ? second : first).WithTriviaFrom(old));
     }
 
-    private static string? HeadOf(ExpressionStatementSyntax statement) =>
+    private static string? GetBuilderVariableName(ExpressionStatementSyntax statement) =>
         statement.Expression is InvocationExpressionSyntax call
-        && BuilderChainSyntax.Links(call).Head is IdentifierNameSyntax name
+        && BuilderChainSyntax.SplitChain(call).Head is IdentifierNameSyntax name
             ? name.Identifier.ValueText
             : null;
 }

@@ -6,23 +6,28 @@ public sealed class Spof3006CodeFix() : SpofCodeFix("SPOF3006")
 {
     private const string Title = "Recycle connections every two minutes to pick up DNS changes";
 
-    private const string Handler =
+    private const string SocketsHandlerCode =
         "new global::System.Net.Http.SocketsHttpHandler { PooledConnectionLifetime = global::System.TimeSpan.FromMinutes(2) }";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         // An existing handler may be of another type, so the user has to migrate its settings.
         if (node is BaseObjectCreationExpressionSyntax { ArgumentList: null or { Arguments.Count: 0 } } creation)
         {
-            OfferReplacement(context, diagnostic, Title, root, creation, () => WithHandler(creation));
+            RegisterNodeReplacement(context, diagnostic, Title, root, creation, () => AddHandlerArgument(creation));
         }
 
         return Task.CompletedTask;
     }
 
-    private static BaseObjectCreationExpressionSyntax WithHandler(BaseObjectCreationExpressionSyntax creation)
+    private static BaseObjectCreationExpressionSyntax AddHandlerArgument(BaseObjectCreationExpressionSyntax creation)
     {
-        var handler = Code.Expression(Handler);
+        var handler = CodeSnippets.ParseExpression(SocketsHandlerCode);
         var arguments = SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(handler)));
         return creation is ObjectCreationExpressionSyntax { ArgumentList: null } named
             ? named

@@ -6,11 +6,16 @@ public sealed class Spof3008CodeFix() : SpofCodeFix("SPOF3008")
 {
     private const string Title = "Do not retry unsafe methods";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             node is not IdentifierNameSyntax { Identifier.ValueText: "AddStandardResilienceHandler" }
-            || BuilderChainSyntax.CallOf(node) is not { ArgumentList.Arguments: var arguments } handler
+            || BuilderChainSyntax.GetInvocationForName(node) is not { ArgumentList.Arguments: var arguments } handler
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
         )
         {
@@ -22,24 +27,28 @@ public sealed class Spof3008CodeFix() : SpofCodeFix("SPOF3008")
         {
             [] => root.ReplaceNode(
                 handler,
-                handler.WithArgumentList(ResilienceCode.StandardArguments(readsOnly: false).WithTriviaFrom(handler.ArgumentList))
+                handler.WithArgumentList(
+                    ResilienceHandlerGenerator
+                        .CreateStandardHandlerArguments(isReadOnlyClient: false)
+                        .WithTriviaFrom(handler.ArgumentList)
+                )
             ),
-            [{ Expression: SimpleLambdaExpressionSyntax lambda }] => WithStatement(root, lambda),
+            [{ Expression: SimpleLambdaExpressionSyntax lambda }] => AddDisableRetriesStatement(root, lambda),
             _ => null,
         };
         if (changed is not null)
         {
-            var final = ResilienceCode.WithImport(changed, model, handler.SpanStart);
-            Offer(context, diagnostic, Title, () => final);
+            var final = ResilienceHandlerGenerator.AddResilienceUsing(changed, model, handler.SpanStart);
+            RegisterFix(context, diagnostic, Title, () => final);
         }
     }
 
-    private static SyntaxNode? WithStatement(SyntaxNode root, SimpleLambdaExpressionSyntax lambda)
+    private static SyntaxNode? AddDisableRetriesStatement(SyntaxNode root, SimpleLambdaExpressionSyntax lambda)
     {
         var added = SyntaxFactory.ParseStatement($"{lambda.Parameter.Identifier.ValueText}.Retry.DisableForUnsafeHttpMethods();");
         if (lambda.ExpressionBody is { } expression)
         {
-            return StatementSplit.Replace(
+            return StatementExpander.ReplaceWithStatements(
                 root,
                 expression,
                 [SyntaxFactory.ExpressionStatement(expression.WithoutTrivia()), added]
@@ -52,7 +61,7 @@ public sealed class Spof3008CodeFix() : SpofCodeFix("SPOF3008")
         }
 
         var formatted = added
-            .WithTrailingTrivia(StatementSplit.LineEnd(root))
+            .WithTrailingTrivia(StatementExpander.GetEndOfLine(root))
             .WithAdditionalAnnotations(Microsoft.CodeAnalysis.Formatting.Formatter.Annotation);
         return root.ReplaceNode(block, block.AddStatements(formatted));
     }

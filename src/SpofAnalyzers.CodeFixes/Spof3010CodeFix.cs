@@ -7,10 +7,15 @@ namespace SpofAnalyzers.CodeFixes;
 public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
 {
     private const string Title = "Retry three times with backoff, then fail";
-    private const string Pause =
+    private const string BackoffDelayCode =
         "attempt => global::System.TimeSpan.FromSeconds(global::System.Math.Pow(2, attempt)) + global::System.TimeSpan.FromMilliseconds(global::System.Random.Shared.Next(1000))";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model)
         {
@@ -23,26 +28,26 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
             && assignment.Span == diagnostic.Location.SourceSpan
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, initializer, () => Limited(initializer, assignment));
+            RegisterNodeReplacement(context, diagnostic, Title, root, initializer, () => LimitRetries(initializer, assignment));
         }
         else if (
-            BuilderChainSyntax.CallOf(node)
+            BuilderChainSyntax.GetInvocationForName(node)
                 is {
                     Expression: MemberAccessExpressionSyntax
                     {
                         Name: IdentifierNameSyntax { Identifier.ValueText: var name }
                     } access
                 } call
-            && Limited(call, access, name) is { } limited
+            && LimitRetries(call, access, name) is { } limited
             && model.GetSpeculativeSymbolInfo(call.SpanStart, limited, SpeculativeBindingOption.BindAsExpression).Symbol
                 is IMethodSymbol
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, call, () => limited);
+            RegisterNodeReplacement(context, diagnostic, Title, root, call, () => limited);
         }
     }
 
-    private static InvocationExpressionSyntax? Limited(
+    private static InvocationExpressionSyntax? LimitRetries(
         InvocationExpressionSyntax call,
         MemberAccessExpressionSyntax access,
         string name
@@ -71,18 +76,18 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
         );
         IEnumerable<ArgumentSyntax> arguments = hasDelayArgument
             ? [count, .. existingArguments]
-            : [count, SyntaxFactory.Argument(Code.Expression(Pause))];
+            : [count, SyntaxFactory.Argument(CodeSnippets.ParseExpression(BackoffDelayCode))];
         return call.WithExpression(access.WithName(SyntaxFactory.IdentifierName(limited)))
-            .WithArgumentList(call.ArgumentList.WithArguments(Spaced(SyntaxFactory.SeparatedList(arguments))));
+            .WithArgumentList(call.ArgumentList.WithArguments(AddSpacesAfterCommas(SyntaxFactory.SeparatedList(arguments))));
     }
 
-    private static SeparatedSyntaxList<ArgumentSyntax> Spaced(SeparatedSyntaxList<ArgumentSyntax> list) =>
+    private static SeparatedSyntaxList<ArgumentSyntax> AddSpacesAfterCommas(SeparatedSyntaxList<ArgumentSyntax> list) =>
         SyntaxFactory.SeparatedList(
             list,
             list.GetSeparators().Select(_ => SyntaxFactory.Token(SyntaxKind.CommaToken).WithTrailingTrivia(SyntaxFactory.Space))
         );
 
-    private static InitializerExpressionSyntax Limited(
+    private static InitializerExpressionSyntax LimitRetries(
         InitializerExpressionSyntax initializer,
         AssignmentExpressionSyntax assignment
     )
@@ -91,10 +96,10 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
         var added = new List<ExpressionSyntax>();
         if (!names.Contains("BackoffType") && !names.Contains("DelayGenerator"))
         {
-            added.Add(Code.Expression("BackoffType = global::Polly.DelayBackoffType.Exponential"));
+            added.Add(CodeSnippets.ParseExpression("BackoffType = global::Polly.DelayBackoffType.Exponential"));
             if (!names.Contains("UseJitter"))
             {
-                added.Add(Code.Expression("UseJitter = true"));
+                added.Add(CodeSnippets.ParseExpression("UseJitter = true"));
             }
         }
 

@@ -14,7 +14,12 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
     private const string Title = "Store the entries in IDistributedCache";
     private const string CacheNamespace = "Microsoft.Extensions.Caching.Distributed";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         var cancellationToken = context.CancellationToken;
         if (
@@ -31,24 +36,28 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
         }
 
         var valueType = ((INamedTypeSymbol)field.Type).TypeArguments[1];
-        if (!await JsonValues.CanCopyAsync(valueType, context.Document.Project.Solution, cancellationToken).ConfigureAwait(false))
+        if (
+            !await JsonRoundTripChecker
+                .CanCopyAsync(valueType, context.Document.Project.Solution, cancellationToken)
+                .ConfigureAwait(false)
+        )
         {
             return;
         }
 
-        var accessors = new CacheAccessors(field, model, declaration.SpanStart);
+        var accessors = new DistributedCacheRewriter(field, model, declaration.SpanStart);
         var replacements = owner
             .DescendantNodes()
             .OfType<IdentifierNameSyntax>()
             .Where(name => SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, cancellationToken).Symbol, field))
-            .Select(name => accessors.Rewrite(GetUse(name, model, cancellationToken)))
+            .Select(name => accessors.Rewrite(GetConsumingOperation(name, model, cancellationToken)))
             .ToList();
         if (replacements.Contains(null))
         {
             return;
         }
 
-        Offer(context, diagnostic, Title, () =>
+        RegisterFix(context, diagnostic, Title, () =>
         {
             var editor = new SyntaxEditor(root, context.Document.Project.Solution.Services);
             foreach (var (use, rewrite) in replacements.Select(r => r!.Value).OrderBy(r => r.Use.Span.Length))
@@ -58,8 +67,14 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
 
             editor.ReplaceNode(declaration, accessors.CreateField().WithTriviaFrom(declaration));
             editor.ReplaceNode(owner, (current, _) => accessors.AddMembers((ClassDeclarationSyntax)current, root));
-            var changed = Imports.With(editor.GetChangedRoot(), model, owner.SpanStart, CacheNamespace, "IDistributedCache");
-            return Imports.With(changed, model, owner.SpanStart, "System.Text.Json", "JsonSerializer");
+            var changed = UsingDirectiveEditor.AddUsingIfMissing(
+                editor.GetChangedRoot(),
+                model,
+                owner.SpanStart,
+                CacheNamespace,
+                "IDistributedCache"
+            );
+            return UsingDirectiveEditor.AddUsingIfMissing(changed, model, owner.SpanStart, "System.Text.Json", "JsonSerializer");
         });
     }
 
@@ -111,7 +126,11 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
             && !owner.Members.OfType<ConstructorDeclarationSyntax>().Any(declared => declared.Body is null);
     }
 
-    private static IOperation? GetUse(IdentifierNameSyntax name, SemanticModel model, CancellationToken cancellationToken)
+    private static IOperation? GetConsumingOperation(
+        IdentifierNameSyntax name,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
     {
         var reference = name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : (SyntaxNode)name;
         var use = model.GetOperation(reference, cancellationToken)?.Parent;

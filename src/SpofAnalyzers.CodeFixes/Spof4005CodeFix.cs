@@ -6,7 +6,12 @@ public sealed class Spof4005CodeFix() : SpofCodeFix("SPOF4005")
 {
     private const string Title = "Add the Redis backplane (connection string 'Redis')";
 
-    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         // Blazor Server circuits do not benefit from a backplane.
         if (
@@ -17,10 +22,10 @@ public sealed class Spof4005CodeFix() : SpofCodeFix("SPOF4005")
                 "Microsoft.Extensions.DependencyInjection.StackExchangeRedisDependencyInjectionExtensions"
             )
                 is not null
-            && ConfigurationInScope.ConnectionString("Redis", call, model) is { } connection
+            && ConfigurationAccessGenerator.FormatConnectionStringRead("Redis", call, model) is { } connection
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, call, () =>
+            RegisterNodeReplacement(context, diagnostic, Title, root, call, () =>
                 SyntaxFactory
                     .InvocationExpression(
                         SyntaxFactory.MemberAccessExpression(

@@ -8,48 +8,61 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
 {
     private const string Title = "Map a health check endpoint at '/health' (configure the probes separately)";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (
             node.FirstAncestorOrSelf<InvocationExpressionSyntax>()
                 is { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax app } } run
-            && run.FirstAncestorOrSelf<ExpressionStatementSyntax>() is { } end
-            && Siblings(end) is { } statements
+            && run.FirstAncestorOrSelf<ExpressionStatementSyntax>() is { } runStatement
+            && GetSiblingStatements(runStatement) is { } statements
             && statements
                 .OfType<LocalDeclarationStatementSyntax>()
-                .FirstOrDefault(d => Builder(d, app.Identifier.ValueText) is not null)
-                is { } build
+                .FirstOrDefault(d => GetBuilderName(d, app.Identifier.ValueText) is not null)
+                is { } buildStatement
         )
         {
-            Offer(context, diagnostic, Title, () => Mapped(root, app.Identifier.ValueText, build, end));
+            RegisterFix(context, diagnostic, Title, () =>
+                AddHealthEndpoint(root, app.Identifier.ValueText, buildStatement, runStatement)
+            );
         }
 
         return Task.CompletedTask;
     }
 
-    private static SyntaxNode Mapped(
+    private static SyntaxNode AddHealthEndpoint(
         SyntaxNode root,
-        string app,
-        LocalDeclarationStatementSyntax build,
-        ExpressionStatementSyntax end
+        string appName,
+        LocalDeclarationStatementSyntax buildStatement,
+        ExpressionStatementSyntax runStatement
     )
     {
         var registration = root.DescendantNodes()
             .OfType<MemberAccessExpressionSyntax>()
             .Any(m => m.Name.Identifier.ValueText == "AddHealthChecks")
             ? null
-            : $"{Builder(build, app)}.Services.AddHealthChecks();";
-        var fixedRoot = root.TrackNodes(build, end);
-        fixedRoot = Before(fixedRoot, fixedRoot.GetCurrentNode(end)!, $"{app}.MapHealthChecks(\"/health\");");
-        return registration is null ? fixedRoot : Before(fixedRoot, fixedRoot.GetCurrentNode(build)!, registration);
+            : $"{GetBuilderName(buildStatement, appName)}.Services.AddHealthChecks();";
+        var fixedRoot = root.TrackNodes(buildStatement, runStatement);
+        fixedRoot = InsertStatementBefore(
+            fixedRoot,
+            fixedRoot.GetCurrentNode(runStatement)!,
+            $"{appName}.MapHealthChecks(\"/health\");"
+        );
+        return registration is null
+            ? fixedRoot
+            : InsertStatementBefore(fixedRoot, fixedRoot.GetCurrentNode(buildStatement)!, registration);
     }
 
-    private static SyntaxNode Before(SyntaxNode root, StatementSyntax statement, string text)
+    private static SyntaxNode InsertStatementBefore(SyntaxNode root, StatementSyntax statement, string text)
     {
         var added = SyntaxFactory
             .ParseStatement(text)
             .WithLeadingTrivia(statement.GetLeadingTrivia())
-            .WithTrailingTrivia(EndOfLine(root));
+            .WithTrailingTrivia(GetEndOfLine(root));
         var moved = statement.WithLeadingTrivia(
             statement.GetLeadingTrivia().Reverse().TakeWhile(t => t.IsKind(SyntaxKind.WhitespaceTrivia)).Reverse()
         );
@@ -58,12 +71,12 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
             : root.ReplaceNode(statement, [added, moved]);
     }
 
-    private static SyntaxTrivia EndOfLine(SyntaxNode root) =>
+    private static SyntaxTrivia GetEndOfLine(SyntaxNode root) =>
         root.DescendantTrivia().FirstOrDefault(t => t.IsKind(SyntaxKind.EndOfLineTrivia)) is { RawKind: not 0 } found
             ? found
             : SyntaxFactory.LineFeed;
 
-    private static IEnumerable<StatementSyntax>? Siblings(StatementSyntax statement) =>
+    private static IEnumerable<StatementSyntax>? GetSiblingStatements(StatementSyntax statement) =>
         statement.Parent switch
         {
             GlobalStatementSyntax { Parent: CompilationUnitSyntax unit } => unit
@@ -76,11 +89,11 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
     /// <summary>
     /// Returns the name of the builder in <c>var app = builder.Build();</c>, or null for any other declaration.
     /// </summary>
-    private static string? Builder(LocalDeclarationStatementSyntax declaration, string app)
+    private static string? GetBuilderName(LocalDeclarationStatementSyntax declaration, string appName)
     {
         var variable = declaration.Declaration.Variables[0];
         return
-            variable.Identifier.ValueText == app
+            variable.Identifier.ValueText == appName
             && variable.Initializer?.Value is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access }
             && access is { Name.Identifier.ValueText: "Build", Expression: IdentifierNameSyntax builder }
             ? builder.Identifier.ValueText

@@ -9,9 +9,14 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
     private const string Title =
         "Map health check endpoints in every environment (restrict access with a management port or the ingress)";
 
-    private static readonly string[] Mappings = ["MapHealthChecks", "UseHealthChecks"];
+    private static readonly string[] MappingMethodNames = ["MapHealthChecks", "UseHealthChecks"];
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         // The diagnostic's location is the mapping, and its first additional location is the condition.
         if (
@@ -19,31 +24,36 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
             && root.FindNode(reason.SourceSpan).FirstAncestorOrSelf<IfStatementSyntax>()
                 is { Statement: BlockSyntax block, Parent: BlockSyntax or GlobalStatementSyntax } branch
             && block.Span.Contains(node.Span)
-            && block.Statements.Where(IsMapping).ToArray() is { Length: > 0 } moved
-            && moved.Length == block.DescendantNodes().OfType<InvocationExpressionSyntax>().Count(c => IsMapping(c))
-            && !UsesLocalOf(block, moved)
+            && block.Statements.Where(IsHealthCheckMapping).ToArray() is { Length: > 0 } moved
+            && moved.Length == block.DescendantNodes().OfType<InvocationExpressionSyntax>().Count(c => IsHealthCheckMapping(c))
+            && !UsesBlockLocals(block, moved)
         )
         {
-            Offer(context, diagnostic, Title, () => Moved(root, branch, block, moved));
+            RegisterFix(context, diagnostic, Title, () => MoveMappingsAfterBranch(root, branch, block, moved));
         }
 
         return Task.CompletedTask;
     }
 
-    private static SyntaxNode Moved(SyntaxNode root, IfStatementSyntax branch, BlockSyntax block, StatementSyntax[] moved)
+    private static SyntaxNode MoveMappingsAfterBranch(
+        SyntaxNode root,
+        IfStatementSyntax branch,
+        BlockSyntax block,
+        StatementSyntax[] mappings
+    )
     {
-        var rest = block.Statements.Where(s => !moved.Contains(s)).ToArray();
+        var rest = block.Statements.Where(s => !mappings.Contains(s)).ToArray();
         var statements = new List<StatementSyntax>();
         if (rest.Length > 0 || branch.Else is not null)
         {
             statements.Add(branch.WithStatement(block.WithStatements(SyntaxFactory.List(rest))));
-            statements.AddRange(moved);
+            statements.AddRange(mappings);
         }
         else
         {
-            var comments = moved[0].GetLeadingTrivia().SkipWhile(t => t.IsKind(SyntaxKind.WhitespaceTrivia));
-            statements.Add(moved[0].WithLeadingTrivia(branch.GetLeadingTrivia().AddRange(comments)));
-            statements.AddRange(moved.Skip(1));
+            var comments = mappings[0].GetLeadingTrivia().SkipWhile(t => t.IsKind(SyntaxKind.WhitespaceTrivia));
+            statements.Add(mappings[0].WithLeadingTrivia(branch.GetLeadingTrivia().AddRange(comments)));
+            statements.AddRange(mappings.Skip(1));
         }
 
         var finished = statements.Select(s => s.WithAdditionalAnnotations(Formatter.Annotation));
@@ -52,15 +62,16 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
             : root.ReplaceNode(branch, finished);
     }
 
-    private static bool IsMapping(StatementSyntax statement) =>
+    private static bool IsHealthCheckMapping(StatementSyntax statement) =>
         statement is ExpressionStatementSyntax { Expression: InvocationExpressionSyntax call }
-        && call.DescendantNodesAndSelf().OfType<InvocationExpressionSyntax>().Any(IsMapping);
+        && call.DescendantNodesAndSelf().OfType<InvocationExpressionSyntax>().Any(IsHealthCheckMapping);
 
-    private static bool IsMapping(InvocationExpressionSyntax call) =>
-        call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name } && Mappings.Contains(name);
+    private static bool IsHealthCheckMapping(InvocationExpressionSyntax call) =>
+        call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name }
+        && MappingMethodNames.Contains(name);
 
     /// <summary>Returns true if the statements use a local or local function that would be out of scope after the move.</summary>
-    private static bool UsesLocalOf(BlockSyntax block, StatementSyntax[] moved)
+    private static bool UsesBlockLocals(BlockSyntax block, StatementSyntax[] statements)
     {
         var locals = block
             .Statements.OfType<LocalDeclarationStatementSyntax>()
@@ -69,7 +80,7 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
             .Concat(block.Statements.OfType<LocalFunctionStatementSyntax>().Select(f => f.Identifier.ValueText))
             .ToArray();
         return locals.Length > 0
-            && moved
+            && statements
                 .SelectMany(s => s.DescendantNodes().OfType<IdentifierNameSyntax>())
                 .Any(n => locals.Contains(n.Identifier.ValueText));
     }

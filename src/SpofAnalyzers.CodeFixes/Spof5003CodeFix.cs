@@ -9,10 +9,15 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
     private const string Title =
         "Run only the checks tagged 'live' (without any, the endpoint only shows that the process responds)";
 
-    private const string Options =
+    private const string LivenessOptionsCode =
         "new global::Microsoft.AspNetCore.Diagnostics.HealthChecks.HealthCheckOptions { Predicate = check => check.Tags.Contains(\"live\") }";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    )
     {
         if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { ArgumentList: var list })
         {
@@ -26,8 +31,8 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
                 && !set.OfType<AssignmentExpressionSyntax>().Any(a => a.Left.ToString() == "Predicate")
             )
             {
-                OfferReplacement(context, diagnostic, Title, root, options, () =>
-                    options.WithInitializer(WithPredicate(options.Initializer))
+                RegisterNodeReplacement(context, diagnostic, Title, root, options, () =>
+                    options.WithInitializer(AddLivenessPredicate(options.Initializer))
                 );
             }
         }
@@ -39,18 +44,18 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
             && list.Arguments.Count == 1
         )
         {
-            OfferReplacement(context, diagnostic, Title, root, list, () =>
-                list.AddArguments(SyntaxFactory.Argument(Code.Expression(Options)))
+            RegisterNodeReplacement(context, diagnostic, Title, root, list, () =>
+                list.AddArguments(SyntaxFactory.Argument(CodeSnippets.ParseExpression(LivenessOptionsCode)))
             );
         }
 
         return Task.CompletedTask;
     }
 
-    private static InitializerExpressionSyntax WithPredicate(InitializerExpressionSyntax initializer)
+    private static InitializerExpressionSyntax AddLivenessPredicate(InitializerExpressionSyntax initializer)
     {
         var predicate = (AssignmentExpressionSyntax)
-            ((ObjectCreationExpressionSyntax)Code.Expression(Options)).Initializer!.Expressions[0];
+            ((ObjectCreationExpressionSyntax)CodeSnippets.ParseExpression(LivenessOptionsCode)).Initializer!.Expressions[0];
         return initializer
             .WithExpressions(initializer.Expressions.Insert(0, predicate.WithoutTrivia()))
             .WithAdditionalAnnotations(Formatter.Annotation);

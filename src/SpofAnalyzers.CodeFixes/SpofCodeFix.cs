@@ -13,7 +13,7 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
     /// <summary>
     /// Returns the Fix All provider. Fixes that must not be applied in bulk override this method to return null.
     /// </summary>
-    public override FixAllProvider? GetFixAllProvider() => FixAllPlaces.Instance;
+    public override FixAllProvider? GetFixAllProvider() => SpofFixAllProvider.Instance;
 
     public sealed override async Task RegisterCodeFixesAsync(CodeFixContext context)
     {
@@ -26,7 +26,7 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         {
             if (diagnostic.Location.IsInSource)
             {
-                await OfferAsync(
+                await RegisterFixesForDiagnosticAsync(
                         context,
                         diagnostic,
                         root,
@@ -42,26 +42,31 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
     /// <param name="diagnostic">The diagnostic to fix.</param>
     /// <param name="root">The syntax root of the document.</param>
     /// <param name="node">The innermost node at the diagnostic's location.</param>
-    protected abstract Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node);
+    protected abstract Task RegisterFixesForDiagnosticAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        SyntaxNode node
+    );
 
     /// <summary>Registers a code action that replaces the syntax root of the document.</summary>
     /// <param name="context">The context in which to register the action.</param>
     /// <param name="diagnostic">The diagnostic to fix.</param>
     /// <param name="title">The title of the action, including anything that the user still has to do.</param>
-    /// <param name="changed">Creates the new root when the action is applied.</param>
-    /// <param name="repeatable">False to exclude the action from Fix All, because the user must review each occurrence.</param>
-    protected static void Offer(
+    /// <param name="createRoot">Creates the new root when the action is applied.</param>
+    /// <param name="supportsFixAll">False to exclude the action from Fix All, because the user must review each occurrence.</param>
+    protected static void RegisterFix(
         CodeFixContext context,
         Diagnostic diagnostic,
         string title,
-        Func<SyntaxNode> changed,
-        bool repeatable = true
+        Func<SyntaxNode> createRoot,
+        bool supportsFixAll = true
     ) =>
         context.RegisterCodeFix(
             CodeAction.Create(
                 title,
-                _ => Task.FromResult(context.Document.WithSyntaxRoot(changed())),
-                repeatable ? FixAllPlaces.AllPlaces : FixAllPlaces.OnePlace
+                _ => Task.FromResult(context.Document.WithSyntaxRoot(createRoot())),
+                supportsFixAll ? SpofFixAllProvider.RepeatableEquivalenceKey : SpofFixAllProvider.SingleUseEquivalenceKey
             ),
             diagnostic
         );
@@ -71,14 +76,14 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
     /// <param name="diagnostic">The diagnostic to fix.</param>
     /// <param name="title">The title of the action, including anything that the user still has to do.</param>
     /// <param name="root">The syntax root of the document.</param>
-    /// <param name="old">The node to replace.</param>
-    /// <param name="replacement">Creates the new node when the action is applied.</param>
-    protected static void OfferReplacement(
+    /// <param name="oldNode">The node to replace.</param>
+    /// <param name="createReplacement">Creates the new node when the action is applied.</param>
+    protected static void RegisterNodeReplacement(
         CodeFixContext context,
         Diagnostic diagnostic,
         string title,
         SyntaxNode root,
-        SyntaxNode old,
-        Func<SyntaxNode> replacement
-    ) => Offer(context, diagnostic, title, () => root.ReplaceNode(old, replacement()));
+        SyntaxNode oldNode,
+        Func<SyntaxNode> createReplacement
+    ) => RegisterFix(context, diagnostic, title, () => root.ReplaceNode(oldNode, createReplacement()));
 }

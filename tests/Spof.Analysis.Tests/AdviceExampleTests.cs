@@ -13,17 +13,17 @@ public sealed class AdviceExampleTests
     private const double Budget = 4;
 
     [Fact]
-    public void The_page_shows_what_the_analysis_answers()
+    public void The_documented_example_matches_the_analysis()
     {
-        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.RepositoryRoot(), "docs", "analysis.md"))
+        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.FindRepositoryRoot(), "docs", "analysis.md"))
             .ReplaceLineEndings("\n");
-        Assert.Contains("```text\n" + Answers() + "```\n", page);
+        Assert.Contains("```text\n" + FormatResults() + "```\n", page);
     }
 
-    private static string Answers()
+    private static string FormatResults()
     {
-        var (advice, plan) = SystemAnalyzer.Advise(
-            Shop().Analyse(),
+        var (advice, plan) = SystemAnalyzer.RecommendFixes(
+            CreateShop().Analyze(),
             "k8s",
             PriceList.Default,
             Budget,
@@ -47,16 +47,23 @@ public sealed class AdviceExampleTests
             .ToString();
     }
 
-    private static SystemBuilder Shop() =>
+    private static SystemBuilder CreateShop() =>
         new SystemBuilder()
-            .Component(Route("shop"))
-            .Component(Stated(Made("orders"), 99.5))
-            .Component(Stated(Made("orders-db") with { Kind = ComponentKind.Database }, 99.9))
-            .Component(
-                Stated(Made("host:pay.example.com") with { Name = "pay.example.com", Kind = ComponentKind.ThirdParty }, 99.95)
+            .AddComponent(CreateRoute("shop"))
+            .AddComponent(WithAvailability(CreateComponent("orders"), 99.5))
+            .AddComponent(WithAvailability(CreateComponent("orders-db") with { Kind = ComponentKind.Database }, 99.9))
+            .AddComponent(
+                WithAvailability(
+                    CreateComponent("host:pay.example.com") with
+                    {
+                        Name = "pay.example.com",
+                        Kind = ComponentKind.ThirdParty,
+                    },
+                    99.95
+                )
             )
-            .Needs("shop", "orders")
-            .Needs("orders", "orders-db")
-            .Needs("orders", "host:pay.example.com", access: Access.Write)
-            .Entry("shop", 0);
+            .AddDependency("shop", "orders")
+            .AddDependency("orders", "orders-db")
+            .AddDependency("orders", "host:pay.example.com", access: AccessModes.Write)
+            .AddEntryPoint("shop", 0);
 }

@@ -7,51 +7,51 @@ namespace Spof.Analysis.Tests;
 
 public sealed class AdviceTests
 {
-    private static SystemBuilder Shop(int tier = 0) =>
+    private static SystemBuilder CreateShop(int tier = 0) =>
         new SystemBuilder()
-            .Component("web", 3)
-            .Component(Stated(Made("api"), 99.5))
-            .Component(Stated(Made("db") with { Kind = ComponentKind.Database }, 99.5))
-            .ThirdParty("pay.example.com")
-            .Needs("web", "api")
-            .Needs("api", "db")
-            .Needs("api", "host:pay.example.com")
-            .Entry("web", tier);
+            .AddComponent("web", 3)
+            .AddComponent(WithAvailability(CreateComponent("api"), 99.5))
+            .AddComponent(WithAvailability(CreateComponent("db") with { Kind = ComponentKind.Database }, 99.5))
+            .AddThirdParty("pay.example.com")
+            .AddDependency("web", "api")
+            .AddDependency("api", "db")
+            .AddDependency("api", "host:pay.example.com")
+            .AddEntryPoint("web", tier);
 
-    private static Advice[] Of(SystemBuilder system) => [.. system.Analyse().Targets[0].Advice];
+    private static Advice[] GetAdvice(SystemBuilder system) => [.. system.Analyze().Targets[0].Advice];
 
-    private static Advice Named(SystemBuilder system, string id) => Of(system).Single(a => a.Id == id);
+    private static Advice FindAdvice(SystemBuilder system, string id) => GetAdvice(system).Single(a => a.Id == id);
 
     [Fact]
     public void Each_single_point_of_failure_gets_the_fixes_of_its_kind() =>
         Assert.Equal(
             ["fallback:pay.example.com", "replica:api", "second-provider:pay.example.com", "standby:db"],
-            Of(Shop(tier: 1)).Select(a => a.Id).Order()
+            GetAdvice(CreateShop(tier: 1)).Select(a => a.Id).Order()
         );
 
     [Fact]
-    public void A_fix_that_raises_a_new_warning_is_not_advised()
+    public void A_fix_that_raises_a_new_warning_is_not_recommended()
     {
         // Two providers are a double failure, and SPOF7002 is a warning only for tier 0.
-        Assert.Contains(Of(Shop(tier: 1)), a => a.Kind == FixKind.SecondProvider);
-        Assert.DoesNotContain(Of(Shop(tier: 0)), a => a.Kind == FixKind.SecondProvider);
+        Assert.Contains(GetAdvice(CreateShop(tier: 1)), a => a.Kind == FixKind.SecondProvider);
+        Assert.DoesNotContain(GetAdvice(CreateShop(tier: 0)), a => a.Kind == FixKind.SecondProvider);
     }
 
     [Fact]
-    public void A_standby_removes_the_store_and_leaves_the_pair_of_both_copies()
+    public void A_standby_turns_a_single_store_into_a_double_failure()
     {
-        var effect = Named(Shop(), "standby:db").Effect;
+        var effect = FindAdvice(CreateShop(), "standby:db").Effect;
         Assert.Equal(["db"], effect.Removes);
         Assert.Equal(["db", "db"], Assert.Single(effect.LeavesPairs));
     }
 
     [Fact]
-    public void A_fallback_leaves_nothing_and_a_second_provider_a_pair()
+    public void A_fallback_leaves_no_cut_set_and_a_second_provider_leaves_a_double_failure()
     {
-        Assert.Empty(Named(Shop(), "fallback:pay.example.com").Effect.LeavesPairs);
+        Assert.Empty(FindAdvice(CreateShop(), "fallback:pay.example.com").Effect.LeavesPairs);
         Assert.Equal(
             ["pay.example.com", "a second provider for pay.example.com"],
-            Assert.Single(Named(Shop(tier: 1), "second-provider:pay.example.com").Effect.LeavesPairs)
+            Assert.Single(FindAdvice(CreateShop(tier: 1), "second-provider:pay.example.com").Effect.LeavesPairs)
         );
     }
 
@@ -61,27 +61,27 @@ public sealed class AdviceTests
     [InlineData(ComponentKind.Database, true, "Add a standby")]
     [InlineData(ComponentKind.Database, null, "Add a standby")]
     [InlineData(ComponentKind.Cache, false, "Add a replica with automatic failover and persistence")]
-    public void A_store_whose_data_ends_with_its_instance_needs_a_volume_first(ComponentKind kind, bool? hasVolume, string text)
+    public void A_store_with_ephemeral_data_needs_a_volume_first(ComponentKind kind, bool? hasVolume, string text)
     {
-        var db = Made("db") with { Kind = kind, HasLastingVolume = hasVolume };
-        var system = new SystemBuilder().Component("web", 2).Component(db).Needs("web", "db").Entry("web");
+        var db = CreateComponent("db") with { Kind = kind, HasLastingVolume = hasVolume };
+        var system = new SystemBuilder().AddComponent("web", 2).AddComponent(db).AddDependency("web", "db").AddEntryPoint("web");
         Assert.StartsWith(
             text,
-            Of(system).First(a => a.Kind is FixKind.Standby or FixKind.Quorum).Text,
+            GetAdvice(system).First(a => a.Kind is FixKind.Standby or FixKind.Quorum).Text,
             StringComparison.Ordinal
         );
         system.Role = TargetRole.Development;
         Assert.Equal(
             text.StartsWith("Add a persistent volume", StringComparison.Ordinal),
-            system.Analyse().Findings[0].Fix.StartsWith("Add a persistent volume", StringComparison.Ordinal)
+            system.Analyze().Findings[0].Fix.StartsWith("Add a persistent volume", StringComparison.Ordinal)
         );
     }
 
     [Fact]
-    public void What_a_change_wins_is_the_downtime_that_the_lost_part_caused()
+    public void The_benefit_of_a_change_is_the_downtime_that_the_component_caused()
     {
-        // One of three parts in series with 99.5 % each becomes nearly perfect: about 0.5 % of a year is won.
-        var gain = Named(Shop(), "replica:api").Effect.Gains.Single(g => g.Mode == Mode.Read);
+        // One of three components in series, each at 99.5%, becomes nearly perfect, which saves about 0.5% of a year.
+        var gain = FindAdvice(CreateShop(), "replica:api").Effect.Gains.Single(g => g.Mode == OperationMode.Read);
         Assert.InRange(
             gain.MinutesPerYear,
             0.0045 * EntryPointAvailability.MinutesInYear,
@@ -90,35 +90,35 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void Nothing_is_advised_where_no_single_loss_stops_an_entry_point() =>
-        Assert.Empty(Of(new SystemBuilder().Component("web", 2).Entry("web")));
+    public void There_is_no_advice_without_a_single_point_of_failure() =>
+        Assert.Empty(GetAdvice(new SystemBuilder().AddComponent("web", 2).AddEntryPoint("web")));
 
     [Fact]
-    public void A_target_that_is_not_judged_gets_no_advice()
+    public void A_target_that_is_not_analyzed_gets_no_advice()
     {
-        var system = Shop();
+        var system = CreateShop();
         system.Role = TargetRole.Development;
-        Assert.Empty(Of(system));
+        Assert.Empty(GetAdvice(system));
     }
 
     [Fact]
-    public void What_keeps_more_critical_entry_points_running_comes_before_what_wins_more_time()
+    public void Advice_is_ranked_by_critical_entry_points_before_saved_downtime()
     {
-        // A provider is down for hours a year and a gateway for minutes, but everything stops with the gateway.
+        // A provider is down for hours a year and a gateway for minutes, but every entry point requires the gateway.
         var system = new SystemBuilder()
-            .Component("gateway", kind: ComponentKind.Gateway)
-            .ThirdParty("pay.example.com")
-            .Component(Route("shop"))
-            .Component(Route("search"))
-            .Component(Route("jobs"))
-            .Needs("shop", "gateway")
-            .Needs("shop", "host:pay.example.com")
-            .Needs("search", "gateway")
-            .Needs("jobs", "gateway")
-            .Entry("search", 1)
-            .Entry("shop", 0)
-            .Entry("jobs", 3);
-        var advice = Of(system);
+            .AddComponent("gateway", kind: ComponentKind.Gateway)
+            .AddThirdParty("pay.example.com")
+            .AddComponent(CreateRoute("shop"))
+            .AddComponent(CreateRoute("search"))
+            .AddComponent(CreateRoute("jobs"))
+            .AddDependency("shop", "gateway")
+            .AddDependency("shop", "host:pay.example.com")
+            .AddDependency("search", "gateway")
+            .AddDependency("jobs", "gateway")
+            .AddEntryPoint("search", 1)
+            .AddEntryPoint("shop", 0)
+            .AddEntryPoint("jobs", 3);
+        var advice = GetAdvice(system);
         Assert.Equal(["replica:gateway", "fallback:pay.example.com"], advice.Select(a => a.Id));
         Assert.Equal(["entry:shop", "entry:search", "entry:jobs"], advice[0].Keeps);
         Assert.Equal(["entry:shop"], advice[1].Keeps);
@@ -128,23 +128,23 @@ public sealed class AdviceTests
     [Theory]
     [InlineData(2, "replica:gateway")]
     [InlineData(3, "fallback:pay.example.com")]
-    public void Fixes_of_warnings_follow_their_rank_and_fixes_of_notes_their_benefit_for_the_cost(int tier, string first)
+    public void Fixes_of_warnings_are_ordered_by_rank_and_fixes_of_notes_by_benefit_per_cost(int tier, string first)
     {
         var system = new SystemBuilder()
-            .Component("gateway", kind: ComponentKind.Gateway)
-            .ThirdParty("pay.example.com")
-            .Component(Route("shop"))
-            .Needs("shop", "gateway")
-            .Needs("shop", "host:pay.example.com")
-            .Entry("shop", tier);
-        Assert.Equal(first, Of(system)[0].Id);
+            .AddComponent("gateway", kind: ComponentKind.Gateway)
+            .AddThirdParty("pay.example.com")
+            .AddComponent(CreateRoute("shop"))
+            .AddDependency("shop", "gateway")
+            .AddDependency("shop", "host:pay.example.com")
+            .AddEntryPoint("shop", tier);
+        Assert.Equal(first, GetAdvice(system)[0].Id);
     }
 
     [Fact]
-    public void The_first_change_of_a_scan_is_the_first_one_of_all_changes()
+    public void A_scan_recommends_the_same_first_change_as_the_full_advice()
     {
-        var assessment = Shop().Analyse();
-        var (advice, _) = SystemAnalyzer.Advise(
+        var assessment = CreateShop().Analyze();
+        var (advice, _) = SystemAnalyzer.RecommendFixes(
             assessment,
             "k8s",
             PriceList.Default,
@@ -152,13 +152,13 @@ public sealed class AdviceTests
             TestContext.Current.CancellationToken
         );
         Assert.Equal(("k8s", advice[0].Id), (assessment.FirstAdvice!.Value.TargetId, assessment.FirstAdvice.Value.Advice.Id));
-        Assert.Null(new SystemBuilder().Component("web", 2).Entry("web").Analyse().FirstAdvice);
+        Assert.Null(new SystemBuilder().AddComponent("web", 2).AddEntryPoint("web").Analyze().FirstAdvice);
     }
 
     [Fact]
-    public void A_finding_says_what_to_do_in_the_words_of_its_advice()
+    public void A_finding_uses_the_text_of_its_advice()
     {
-        var assessment = Shop().Analyse();
+        var assessment = CreateShop().Analyze();
         var advice = assessment.Targets[0].Advice.ToDictionary(a => a.Id);
         Assert.All(assessment.Findings.Where(f => f.Advice is not null), f =>
             Assert.Equal($"{advice[f.Advice!].Text} {advice[f.Advice!].Caution}", f.Fix)
@@ -169,66 +169,66 @@ public sealed class AdviceTests
     [Theory]
     [InlineData(ComponentKind.Workload, false)]
     [InlineData(ComponentKind.Database, true)]
-    public void A_service_whose_address_alone_is_known_is_not_doubled(ComponentKind kind, bool isAdvised)
+    public void No_replica_is_recommended_for_a_service_known_only_by_its_address(ComponentKind kind, bool isAdvised)
     {
         var address = new Evidence(
             EvidenceLayer.Config,
             new SourcePosition("deploy/web.yaml", 9),
             "env OTHER_ADDR",
-            Certainty.Inferred
+            EvidenceCertainty.Inferred
         );
         var system = new SystemBuilder()
-            .Component("web", 2)
-            .Component("other", kind: kind)
-            .Depends(
+            .AddComponent("web", 2)
+            .AddComponent("other", kind: kind)
+            .AddDependencyRecord(
                 new Dependency
                 {
                     From = "web",
                     Targets = ["other"],
-                    Strength = Strength.Hard,
+                    Strength = DependencyStrength.Hard,
                     Evidence = [address],
                 }
             )
-            .Entry("web");
-        var answer = system.Analyse().Targets[0];
+            .AddEntryPoint("web");
+        var answer = system.Analyze().Targets[0];
         Assert.Equal(isAdvised, !answer.Advice.IsEmpty);
         Assert.Equal(isAdvised, answer.LeftOut.IsEmpty);
         Assert.Equal(
             isAdvised,
             !system
-                .Analyse()
+                .Analyze()
                 .Findings.Single()
-                .Fix.StartsWith(Analysis.Findings.Fixes.UnconfirmedDependency.Change, StringComparison.Ordinal)
+                .Fix.StartsWith(Analysis.Findings.Fixes.ConfirmDependency.Change, StringComparison.Ordinal)
         );
     }
 
     [Fact]
-    public void What_only_such_a_service_needs_is_not_doubled_either()
+    public void No_replica_is_recommended_for_dependencies_of_a_service_known_only_by_its_address()
     {
         var address = new Evidence(
             EvidenceLayer.Config,
             new SourcePosition("deploy/web.yaml", 9),
             "env OTHER_ADDR",
-            Certainty.Inferred
+            EvidenceCertainty.Inferred
         );
         var system = new SystemBuilder()
-            .Component("web", 2)
-            .Component("other", 2)
-            .Component("db", kind: ComponentKind.Database)
-            .Component("api", 2)
-            .Depends(
+            .AddComponent("web", 2)
+            .AddComponent("other", 2)
+            .AddComponent("db", kind: ComponentKind.Database)
+            .AddComponent("api", 2)
+            .AddDependencyRecord(
                 new Dependency
                 {
                     From = "web",
                     Targets = ["other"],
-                    Strength = Strength.Hard,
+                    Strength = DependencyStrength.Hard,
                     Evidence = [address],
                 }
             )
-            .Needs("other", "db")
-            .Entry("web");
-        Assert.Empty(Of(system));
-        Assert.Equal(["standby:db"], Of(system.Needs("web", "api").Needs("api", "db")).Select(a => a.Id));
+            .AddDependency("other", "db")
+            .AddEntryPoint("web");
+        Assert.Empty(GetAdvice(system));
+        Assert.Equal(["standby:db"], GetAdvice(system.AddDependency("web", "api").AddDependency("api", "db")).Select(a => a.Id));
     }
 
     [Theory]
@@ -236,26 +236,28 @@ public sealed class AdviceTests
     [InlineData(ComponentKind.Broker, false)]
     [InlineData(ComponentKind.Database, true)]
     [InlineData(ComponentKind.Workload, true)]
-    public void Callers_go_on_without_a_cache_only_where_they_have_another_place_to_read_from(ComponentKind? other, bool mayGoOn)
+    public void A_cache_fallback_is_recommended_only_if_callers_have_another_data_source(ComponentKind? other, bool mayGoOn)
     {
         var system = new SystemBuilder()
-            .Component("web", 2)
-            .Component("redis", kind: ComponentKind.Cache)
-            .Needs("web", "redis")
-            .Entry("web");
+            .AddComponent("web", 2)
+            .AddComponent("redis", kind: ComponentKind.Cache)
+            .AddDependency("web", "redis")
+            .AddEntryPoint("web");
         if (other is { } kind)
         {
-            system.Component("other", 3, kind: kind, style: ReplicationStyle.Quorum).Needs("web", "other");
+            system.AddComponent("other", 3, kind: kind, style: ReplicationStyle.Quorum).AddDependency("web", "other");
         }
 
-        Assert.Equal(mayGoOn, Of(system).Any(a => a.Id == "fallback:redis"));
-        Assert.Contains(Of(system), a => a.Id == "standby:redis");
+        Assert.Equal(mayGoOn, GetAdvice(system).Any(a => a.Id == "fallback:redis"));
+        Assert.Contains(GetAdvice(system), a => a.Id == "standby:redis");
     }
 
     [Fact]
-    public void Code_that_keeps_state_is_named_before_a_second_instance_is_advised()
+    public void In_process_state_is_reported_before_a_second_instance_is_recommended()
     {
-        var system = new SystemBuilder().Component(Made("api") with { Projects = ["code:Api"] }).Entry("api");
+        var system = new SystemBuilder()
+            .AddComponent(CreateComponent("api") with { Projects = ["code:Api"] })
+            .AddEntryPoint("api");
         system.Projects.Add(
             new CodeProject
             {
@@ -275,29 +277,29 @@ public sealed class AdviceTests
                 ],
             }
         );
-        var advice = Named(system, "replica:api");
+        var advice = FindAdvice(system, "replica:api");
         Assert.StartsWith("Move Carts._all to a shared store, then run two", advice.Text, StringComparison.Ordinal);
-        Assert.Equal(PriceList.Default.Instance + PriceList.Default.Change, advice.Effect.Cost);
+        Assert.Equal(PriceList.Default.InstancePrice + PriceList.Default.ChangePrice, advice.Effect.Cost);
     }
 
     [Fact]
-    public void Everything_in_one_zone_is_spread_with_what_that_needs()
+    public void Advice_to_spread_a_single_zone_system_includes_its_prerequisites()
     {
         var system = new SystemBuilder()
-            .Domain(DomainKind.Zone, "a")
-            .Component("web", 2, placements: In(DomainKind.Zone, ("a", 2)))
-            .Component("db", kind: ComponentKind.Database, placements: In(DomainKind.Zone, ("a", 1)))
-            .Needs("web", "db")
-            .Entry("web");
-        var effect = Named(system, "spread:a").Effect;
+            .AddDomain(FailureDomainKind.Zone, "a")
+            .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Zone, ("a", 2)))
+            .AddComponent("db", kind: ComponentKind.Database, placements: CreatePlacement(FailureDomainKind.Zone, ("a", 1)))
+            .AddDependency("web", "db")
+            .AddEntryPoint("web");
+        var effect = FindAdvice(system, "spread:a").Effect;
         Assert.Equal(["db", "domain:zone/a"], effect.Removes);
-        Assert.Equal(PriceList.Default.Store + PriceList.Default.Change, effect.Cost);
+        Assert.Equal(PriceList.Default.StoreReplicaPrice + PriceList.Default.ChangePrice, effect.Cost);
     }
 
     [Fact]
     public void A_finding_names_the_best_change_that_removes_it()
     {
-        var findings = Shop().Analyse().Findings.ToDictionary(f => f.NodeId, f => f.Advice);
+        var findings = CreateShop().Analyze().Findings.ToDictionary(f => f.NodeId, f => f.Advice);
         Assert.Equal(
             ("replica:api", "standby:db", "fallback:pay.example.com"),
             (findings["api"], findings["db"], findings["host:pay.example.com"])
@@ -305,18 +307,18 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void What_a_scan_has_tried_out_is_not_tried_again()
+    public void Changes_that_a_scan_has_simulated_are_not_simulated_again()
     {
-        var assessment = Shop().Analyse();
+        var assessment = CreateShop().Analyze();
         var answer = assessment.Targets[0];
         var marked = answer with { Advice = [.. answer.Advice.Select(a => a with { Effect = a.Effect with { Worth = 4711 } })] };
-        var (advice, _) = SystemAnalyzer.Advise(
+        var (advice, _) = SystemAnalyzer.RecommendFixes(
             assessment with
             {
                 Targets = [marked],
             },
             "k8s",
-            new PriceList { Store = 7 },
+            new PriceList { StoreReplicaPrice = 7 },
             null,
             TestContext.Current.CancellationToken
         );
@@ -325,39 +327,41 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void Of_a_large_target_a_scan_says_that_changes_are_left_out_and_advise_tries_them()
+    public void A_scan_skips_advice_for_a_large_target_and_the_advise_command_computes_it()
     {
-        var assessment = SystemAnalyzer.Analyse(
-            Shop().Build(),
-            new AnalysisOptions { MostComponentsForAdvice = 3 },
+        var assessment = SystemAnalyzer.Analyze(
+            CreateShop().Build(),
+            new AnalysisOptions { MaxComponentsForAdvice = 3 },
             TestContext.Current.CancellationToken
         );
         var answer = assessment.Targets[0];
         Assert.Empty(answer.Advice);
         Assert.Equal(
-            new LeftOut(
-                AnswerPart.Advice,
+            new SkippedAnalysis(
+                AnalysisSection.Advice,
                 "Advice is skipped, because the target has more than 3 components (4). Run 'spof advise'."
             ),
             Assert.Single(answer.LeftOut)
         );
         Assert.NotNull(answer.Availability);
         Assert.NotEmpty(
-            SystemAnalyzer.Advise(assessment, "k8s", PriceList.Default, null, TestContext.Current.CancellationToken).Advice
+            SystemAnalyzer
+                .RecommendFixes(assessment, "k8s", PriceList.Default, null, TestContext.Current.CancellationToken)
+                .Advice
         );
-        Assert.Empty(Shop().Analyse().Targets[0].LeftOut);
+        Assert.Empty(CreateShop().Analyze().Targets[0].LeftOut);
     }
 
     [Fact]
-    public void Single_points_of_failure_without_a_try_are_counted()
+    public void Single_points_of_failure_without_a_simulated_fix_are_counted()
     {
-        var system = new SystemBuilder().Component("web", 3).Entry("web");
+        var system = new SystemBuilder().AddComponent("web", 3).AddEntryPoint("web");
         for (var i = 0; i < 30; i++)
         {
-            system.Component($"s{i}").Needs("web", $"s{i}");
+            system.AddComponent($"s{i}").AddDependency("web", $"s{i}");
         }
 
-        Assert.EndsWith("and omits 5 more.", Assert.Single(system.Analyse().Targets[0].LeftOut).Text);
+        Assert.EndsWith("and omits 5 more.", Assert.Single(system.Analyze().Targets[0].LeftOut).Text);
     }
 
     [Theory]
@@ -365,10 +369,10 @@ public sealed class AdviceTests
     [InlineData(1, "replica:api")]
     [InlineData(2, "replica:api fallback:pay.example.com")]
     [InlineData(5, "replica:api standby:db fallback:pay.example.com")]
-    public void A_plan_takes_what_is_worth_most_for_its_price_and_keeps_to_the_budget(double budget, string chosen)
+    public void A_plan_selects_the_best_benefit_per_price_within_the_budget(double budget, string chosen)
     {
-        var (_, plan) = SystemAnalyzer.Advise(
-            Shop().Analyse(),
+        var (_, plan) = SystemAnalyzer.RecommendFixes(
+            CreateShop().Analyze(),
             "k8s",
             PriceList.Default,
             budget,
@@ -379,15 +383,21 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void A_price_of_a_node_counts_more_than_that_of_its_kind()
+    public void The_price_of_a_node_overrides_the_price_of_its_kind()
     {
         var prices = new PriceList
         {
             Unit = "EUR",
-            Store = 100,
-            Nodes = new Dictionary<string, double> { ["db"] = 310 },
+            StoreReplicaPrice = 100,
+            InstancePricesByComponent = new Dictionary<string, double> { ["db"] = 310 },
         };
-        var (advice, _) = SystemAnalyzer.Advise(Shop().Analyse(), "k8s", prices, null, TestContext.Current.CancellationToken);
+        var (advice, _) = SystemAnalyzer.RecommendFixes(
+            CreateShop().Analyze(),
+            "k8s",
+            prices,
+            null,
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(310, advice.Single(a => a.Id == "standby:db").Effect.Cost);
     }
 
@@ -395,18 +405,23 @@ public sealed class AdviceTests
     [InlineData("standby:db", "db")]
     [InlineData("replica:api", "api")]
     [InlineData("second-provider:pay.example.com", "host:pay.example.com")]
-    public void With_the_fix_made_the_loss_of_what_is_there_today_stops_nothing(string fix, string lost)
+    public void After_a_fix_the_failure_of_the_existing_instances_causes_no_outage(string fix, string lost)
     {
-        var system = Shop().Build();
-        Assert.Equal(["entry:web"], WhatIf.Lose(system, "k8s", [lost]).Stops);
-        Assert.Empty(WhatIf.Lose(system, "k8s", [lost], [fix]).Stops);
+        var system = CreateShop().Build();
+        Assert.Equal(["entry:web"], FailureSimulator.SimulateFailure(system, "k8s", [lost]).DownEntryPointIds);
+        Assert.Empty(FailureSimulator.SimulateFailure(system, "k8s", [lost], [fix]).DownEntryPointIds);
     }
 
     [Fact]
-    public void A_fix_does_not_help_against_another_loss() =>
-        Assert.Equal(["entry:web"], WhatIf.Lose(Shop().Build(), "k8s", ["api"], ["standby:db"]).Stops);
+    public void A_fix_does_not_help_against_another_failure() =>
+        Assert.Equal(
+            ["entry:web"],
+            FailureSimulator.SimulateFailure(CreateShop().Build(), "k8s", ["api"], ["standby:db"]).DownEntryPointIds
+        );
 
     [Fact]
-    public void An_unknown_fix_is_no_fix() =>
-        Assert.Throws<ArgumentException>(() => WhatIf.Lose(Shop().Build(), "k8s", ["db"], ["replica:nothing"]));
+    public void An_unknown_fix_is_not_accepted() =>
+        Assert.Throws<ArgumentException>(() =>
+            FailureSimulator.SimulateFailure(CreateShop().Build(), "k8s", ["db"], ["replica:nothing"])
+        );
 }

@@ -9,15 +9,15 @@ public sealed class ServiceMapTests
     public void The_role_of_a_service_follows_from_its_callers()
     {
         var system = new SystemBuilder()
-            .Component("stock")
-            .Component("mailer")
-            .Component("api")
-            .Component("web")
-            .Needs("web", "api")
-            .Needs("api", "stock")
-            .Entry("mailer", kind: EntryPointKind.Consumer)
-            .Entry("api")
-            .Entry("web");
+            .AddComponent("stock")
+            .AddComponent("mailer")
+            .AddComponent("api")
+            .AddComponent("web")
+            .AddDependency("web", "api")
+            .AddDependency("api", "stock")
+            .AddEntryPoint("mailer", kind: EntryPointKind.Consumer)
+            .AddEntryPoint("api")
+            .AddEntryPoint("web");
 
         Assert.Equal(
             [
@@ -26,7 +26,7 @@ public sealed class ServiceMapTests
                 ("mailer", ServiceRole.Worker),
                 ("stock", ServiceRole.Internal),
             ],
-            Map(system).Services.Select(s => (s.Name, s.Role))
+            CreateMap(system).Services.Select(s => (s.Name, s.Role))
         );
     }
 
@@ -34,28 +34,28 @@ public sealed class ServiceMapTests
     public void Stores_external_hosts_and_unused_workloads_are_not_services()
     {
         var system = new SystemBuilder()
-            .Component("web")
-            .Component("db", kind: ComponentKind.Database)
-            .Component("host:legacy.example.com")
-            .Component("unused")
-            .Component(Made("own-code") with { Projects = ["code:Own"] })
-            .Needs("web", "db")
-            .Needs("web", "host:legacy.example.com")
-            .Entry("web");
+            .AddComponent("web")
+            .AddComponent("db", kind: ComponentKind.Database)
+            .AddComponent("host:legacy.example.com")
+            .AddComponent("unused")
+            .AddComponent(CreateComponent("own-code") with { Projects = ["code:Own"] })
+            .AddDependency("web", "db")
+            .AddDependency("web", "host:legacy.example.com")
+            .AddEntryPoint("web");
 
-        Assert.Equal(["web", "own-code"], Map(system).Services.Select(s => s.Name));
+        Assert.Equal(["web", "own-code"], CreateMap(system).Services.Select(s => s.Name));
     }
 
     [Fact]
     public void An_operations_tool_is_listed_last() =>
         Assert.Equal(
             ["mailer", "dashboard"],
-            Map(
+            CreateMap(
                 new SystemBuilder()
-                    .Component("dashboard")
-                    .Component("mailer")
-                    .Entry("dashboard", 3)
-                    .Entry("mailer", kind: EntryPointKind.Consumer)
+                    .AddComponent("dashboard")
+                    .AddComponent("mailer")
+                    .AddEntryPoint("dashboard", 3)
+                    .AddEntryPoint("mailer", kind: EntryPointKind.Consumer)
             )
                 .Services.Select(s => s.Name)
         );
@@ -63,7 +63,7 @@ public sealed class ServiceMapTests
     [Fact]
     public void A_gateway_is_one_service_whose_routes_name_their_backends()
     {
-        var map = Map(BehindGateway(catalogRoutes: 2));
+        var map = CreateMap(CreateSystemBehindGateway(catalogRoutes: 2));
 
         var gateway = map.Find("catalog-route-1")!;
         Assert.Equal(("edge", ServiceRole.Gateway), (gateway.Name, gateway.Role));
@@ -76,14 +76,14 @@ public sealed class ServiceMapTests
     [Fact]
     public void An_ingress_route_belongs_to_its_backend_and_not_to_the_controller()
     {
-        var map = Map(
+        var map = CreateMap(
             new SystemBuilder()
-                .Component("web")
-                .Component("nginx", kind: ComponentKind.Gateway)
-                .Component("shop-ingress", kind: ComponentKind.Route)
-                .Needs("shop-ingress", "nginx")
-                .Needs("shop-ingress", "web")
-                .Entry("shop-ingress")
+                .AddComponent("web")
+                .AddComponent("nginx", kind: ComponentKind.Gateway)
+                .AddComponent("shop-ingress", kind: ComponentKind.Route)
+                .AddDependency("shop-ingress", "nginx")
+                .AddDependency("shop-ingress", "web")
+                .AddEntryPoint("shop-ingress")
         );
 
         var service = Assert.Single(map.Services);
@@ -96,44 +96,49 @@ public sealed class ServiceMapTests
     [InlineData(new[] { "web#cleanup" }, "1 job of web")]
     [InlineData(new[] { "web#cart", "web#home", "web#cleanup" }, "web")]
     public void A_service_is_affected_as_a_whole_only_if_all_its_routes_and_jobs_are(string[] down, string expected) =>
-        Assert.Equal(expected, Assert.Single(Map(WithRoutes()).GetImpact(down)).Describe());
+        Assert.Equal(expected, Assert.Single(CreateMap(CreateSystemWithRoutes()).GetImpact(down)).Describe());
 
     [Fact]
     public void A_partly_affected_service_counts_half()
     {
-        var map = Map(WithRoutes());
+        var map = CreateMap(CreateSystemWithRoutes());
 
-        Assert.Equal(0, map.GetShare([]));
-        Assert.Equal(0.5, map.GetShare(map.GetImpact(["web#cart"])));
-        Assert.Equal(1, map.GetShare(map.GetImpact(["web#cart", "web#home", "web#cleanup"])));
+        Assert.Equal(0, map.GetAffectedShare([]));
+        Assert.Equal(0.5, map.GetAffectedShare(map.GetImpact(["web#cart"])));
+        Assert.Equal(1, map.GetAffectedShare(map.GetImpact(["web#cart", "web#home", "web#cleanup"])));
     }
 
     [Fact]
     public void The_share_is_weighted_by_tier()
     {
-        var map = Map(new SystemBuilder().Component("shop").Component("admin").Entry("shop", 0).Entry("admin", 3));
+        var map = CreateMap(
+            new SystemBuilder().AddComponent("shop").AddComponent("admin").AddEntryPoint("shop", 0).AddEntryPoint("admin", 3)
+        );
 
-        Assert.Equal(0.8, map.GetShare(map.GetImpact(["shop"])), precision: 9);
-        Assert.Equal(0.2, map.GetShare(map.GetImpact(["admin"])), precision: 9);
+        Assert.Equal(0.8, map.GetAffectedShare(map.GetImpact(["shop"])), precision: 9);
+        Assert.Equal(0.2, map.GetAffectedShare(map.GetImpact(["admin"])), precision: 9);
     }
 
     [Fact]
     public void The_share_counts_services_and_not_the_routes_that_lead_to_them()
     {
-        var map = Map(BehindGateway(catalogRoutes: 25));
+        var map = CreateMap(CreateSystemBehindGateway(catalogRoutes: 25));
 
-        var catalog = map.GetShare(map.GetImpact(Enumerable.Range(0, 25).Select(i => $"catalog-route-{i}")));
-        var orders = map.GetShare(map.GetImpact(["orders-route"]));
+        var catalog = map.GetAffectedShare(map.GetImpact(Enumerable.Range(0, 25).Select(i => $"catalog-route-{i}")));
+        var orders = map.GetAffectedShare(map.GetImpact(["orders-route"]));
 
         Assert.InRange(orders, 0.1, 0.5);
         Assert.Equal(orders, catalog);
     }
 
-    private static ServiceMap Map(SystemBuilder system) => new(system.Build().Targets[0]);
+    private static ServiceMap CreateMap(SystemBuilder system) => new(system.Build().Targets[0]);
 
-    private static SystemBuilder BehindGateway(int catalogRoutes)
+    private static SystemBuilder CreateSystemBehindGateway(int catalogRoutes)
     {
-        var system = new SystemBuilder().Component("edge", kind: ComponentKind.Gateway).Component("catalog").Component("orders");
+        var system = new SystemBuilder()
+            .AddComponent("edge", kind: ComponentKind.Gateway)
+            .AddComponent("catalog")
+            .AddComponent("orders");
         for (var i = 0; i < catalogRoutes; i++)
         {
             AddRoute($"catalog-route-{i}", "catalog");
@@ -144,21 +149,21 @@ public sealed class ServiceMapTests
 
         void AddRoute(string id, string backend) =>
             system
-                .Component(Made(id) with { Kind = ComponentKind.Route, ServedBy = "edge" })
-                .Needs(id, "edge")
-                .Needs(id, backend)
-                .Entry(id);
+                .AddComponent(CreateComponent(id) with { Kind = ComponentKind.Route, ServedBy = "edge" })
+                .AddDependency(id, "edge")
+                .AddDependency(id, backend)
+                .AddEntryPoint(id);
     }
 
-    private static SystemBuilder WithRoutes() =>
+    private static SystemBuilder CreateSystemWithRoutes() =>
         new SystemBuilder()
-            .Component(Made("web") with { Projects = ["code:Web"] })
-            .Component(CreatePart("web#cart", EntryKind.Route, "GET /cart", "POST /cart"))
-            .Component(CreatePart("web#home", EntryKind.Route, "GET /"))
-            .Component(CreatePart("web#cleanup", EntryKind.Job, "Cleanup"));
+            .AddComponent(CreateComponent("web") with { Projects = ["code:Web"] })
+            .AddComponent(CreateEntryComponent("web#cart", EntryKind.Route, "GET /cart", "POST /cart"))
+            .AddComponent(CreateEntryComponent("web#home", EntryKind.Route, "GET /"))
+            .AddComponent(CreateEntryComponent("web#cleanup", EntryKind.Job, "Cleanup"));
 
-    private static Component CreatePart(string id, EntryKind kind, params string[] names) =>
-        Made(id) with
+    private static Component CreateEntryComponent(string id, EntryKind kind, params string[] names) =>
+        CreateComponent(id) with
         {
             Kind = ComponentKind.Route,
             PartOf = "web",

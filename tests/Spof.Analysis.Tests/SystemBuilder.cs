@@ -2,12 +2,12 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests;
 
-/// <summary>Says in few words what system a test is about. Every dependency and component carries declared evidence.</summary>
+/// <summary>Builds the system for a test. Every dependency and component has declared evidence.</summary>
 internal sealed class SystemBuilder
 {
     private readonly List<Component> _components = [];
     private readonly List<Dependency> _dependencies = [];
-    private readonly List<Domain> _domains = [];
+    private readonly List<FailureDomain> _domains = [];
     private readonly List<EntryPoint> _entryPoints = [];
     private readonly List<UnlinkedEndpoint> _unlinked = [];
 
@@ -19,7 +19,7 @@ internal sealed class SystemBuilder
 
     public TargetKind Kind { get; set; } = TargetKind.Kubernetes;
 
-    public SystemBuilder Component(
+    public SystemBuilder AddComponent(
         string id,
         int instances = 1,
         int required = 1,
@@ -28,11 +28,11 @@ internal sealed class SystemBuilder
         FailoverKind failover = FailoverKind.Unknown,
         params Placement[] placements
     ) =>
-        Component(
-            Made(id) with
+        AddComponent(
+            CreateComponent(id) with
             {
-                Instances = Count.Exactly(instances),
-                Required = Count.Exactly(required),
+                Instances = Count.FromExact(instances),
+                Required = Count.FromExact(required),
                 Kind = kind,
                 Replication = style,
                 Failover = new Failover(failover),
@@ -40,36 +40,42 @@ internal sealed class SystemBuilder
             }
         );
 
-    public SystemBuilder Component(Component component)
+    public SystemBuilder AddComponent(Component component)
     {
         _components.Add(component);
         return this;
     }
 
-    /// <summary>A component whose load at peak and whose capacity of one instance are declared.</summary>
-    public SystemBuilder Loaded(string id, int instances, decimal load, decimal max, params Placement[] placements) =>
-        Component(
-            Made(id) with
+    /// <summary>Adds a component with a declared peak load and a declared capacity per instance.</summary>
+    public SystemBuilder AddComponentWithLoad(
+        string id,
+        int instances,
+        decimal load,
+        decimal max,
+        params Placement[] placements
+    ) =>
+        AddComponent(
+            CreateComponent(id) with
             {
-                Instances = Count.Exactly(instances),
-                Capacity = Declared(load, max),
+                Instances = Count.FromExact(instances),
+                Capacity = CreateCapacity(load, max),
                 Placements = [.. placements],
             }
         );
 
-    public SystemBuilder ThirdParty(string host) =>
-        Component(Made("host:" + host) with { Name = host, Kind = ComponentKind.ThirdParty });
+    public SystemBuilder AddThirdParty(string host) =>
+        AddComponent(CreateComponent("host:" + host) with { Name = host, Kind = ComponentKind.ThirdParty });
 
-    public SystemBuilder Needs(
+    public SystemBuilder AddDependency(
         string from,
         string to,
-        Strength strength = Strength.Hard,
-        Access access = Access.Both,
-        Phase phase = Phase.Request,
-        Access reaches = Access.Both,
-        Certainty how = Certainty.Declared
+        DependencyStrength strength = DependencyStrength.Hard,
+        AccessModes access = AccessModes.Both,
+        UsagePhases phase = UsagePhases.Request,
+        AccessModes reaches = AccessModes.Both,
+        EvidenceCertainty how = EvidenceCertainty.Declared
     ) =>
-        Depends(
+        AddDependencyRecord(
             new Dependency
             {
                 From = from,
@@ -86,25 +92,25 @@ internal sealed class SystemBuilder
             }
         );
 
-    public SystemBuilder NeedsOf(int needed, string from, params string[] targets) =>
-        Depends(
+    public SystemBuilder AddAlternatives(int needed, string from, params string[] targets) =>
+        AddDependencyRecord(
             new Dependency
             {
                 From = from,
                 Targets = [.. targets],
                 Needed = needed,
-                Strength = Strength.Hard,
+                Strength = DependencyStrength.Hard,
             }
         );
 
-    public SystemBuilder Depends(Dependency dependency)
+    public SystemBuilder AddDependencyRecord(Dependency dependency)
     {
         _dependencies.Add(dependency);
         return this;
     }
 
-    /// <summary>A call that leads nobody knows where.</summary>
-    public SystemBuilder CallsSomewhere(
+    /// <summary>Adds a call whose target is unknown.</summary>
+    public SystemBuilder AddUnresolvedCall(
         string from,
         string text,
         ComponentKind? kind = ComponentKind.Workload,
@@ -118,13 +124,18 @@ internal sealed class SystemBuilder
         return this;
     }
 
-    public SystemBuilder Domain(DomainKind kind, string name, string? parent = null)
+    public SystemBuilder AddDomain(FailureDomainKind kind, string name, string? parent = null)
     {
-        _domains.Add(new Domain($"domain:{kind.ToString().ToLowerInvariant()}/{name}", kind, name, parent, []));
+        _domains.Add(new FailureDomain($"domain:{kind.ToString().ToLowerInvariant()}/{name}", kind, name, parent, []));
         return this;
     }
 
-    public SystemBuilder Entry(string component, int tier = 1, EntryPointKind kind = EntryPointKind.Ingress, string? name = null)
+    public SystemBuilder AddEntryPoint(
+        string component,
+        int tier = 1,
+        EntryPointKind kind = EntryPointKind.Ingress,
+        string? name = null
+    )
     {
         _entryPoints.Add(
             new EntryPoint
@@ -164,30 +175,33 @@ internal sealed class SystemBuilder
             ],
         };
 
-    public Assessment Analyse(int maxOrder = 2) =>
-        SystemAnalyzer.Analyse(Build(), new AnalysisOptions { MaxOrder = maxOrder }, CancellationToken.None);
+    public Assessment Analyze(int maxOrder = 2) =>
+        SystemAnalyzer.Analyze(Build(), new AnalysisOptions { MaxOrder = maxOrder }, CancellationToken.None);
 
-    /// <summary>Cut sets of the only entry point, or the named one, as "a", "a x2", "a(primary)", "a + b", "a?" when only possible.</summary>
-    public string[] Cuts(Mode mode = Mode.Read, string? entry = null)
+    /// <summary>
+    /// Returns the cut sets of the only or the named entry point as "a", "a x2", "a(primary)" or "a + b". A possible cut set ends
+    /// in "?".
+    /// </summary>
+    public string[] GetCutSets(OperationMode mode = OperationMode.Read, string? entry = null)
     {
-        var answers = Analyse()
+        var answers = Analyze()
             .Targets[0]
             .EntryPoints.Where(e => e.Mode == mode && (entry is null || e.EntryPointId == "entry:" + entry));
-        return [.. answers.Single().CutSets.Select(Write)];
+        return [.. answers.Single().CutSets.Select(FormatCutSet)];
     }
 
-    public static Component Made(string id) =>
+    public static Component CreateComponent(string id) =>
         new()
         {
             Id = id,
             Name = id,
             Kind = ComponentKind.Workload,
-            Instances = Count.Exactly(1),
-            Required = Count.Exactly(1),
+            Instances = Count.FromExact(1),
+            Required = Count.FromExact(1),
             Evidence = [new Evidence(EvidenceLayer.Manifest, new SourcePosition($"deploy/{id}.yaml", 12), "replicas")],
         };
 
-    public static Capacity Declared(decimal load, decimal max, string unit = "rps") =>
+    public static Capacity CreateCapacity(decimal load, decimal max, string unit = "rps") =>
         new()
         {
             Source = LoadSource.Declared,
@@ -201,7 +215,7 @@ internal sealed class SystemBuilder
             ],
         };
 
-    public static Placement In(DomainKind kind, params (string Name, int Instances)[] shares) =>
+    public static Placement CreatePlacement(FailureDomainKind kind, params (string Name, int Instances)[] shares) =>
         new()
         {
             Kind = kind,
@@ -211,10 +225,10 @@ internal sealed class SystemBuilder
             ],
         };
 
-    public static Placement Together(DomainKind kind, int? min, int? max) =>
+    public static Placement CreateUnnamedPlacement(FailureDomainKind kind, int? min, int? max) =>
         new() { Kind = kind, Together = new Count(min, max, "no spread is declared") };
 
-    private static string Write(CutSet cut)
+    private static string FormatCutSet(CutSet cut)
     {
         var events = cut.Events.Select(e =>
             (
@@ -226,6 +240,6 @@ internal sealed class SystemBuilder
             + (e.Role is null ? "" : $"({e.Role})")
             + (e.Count == 1 ? "" : $" x{e.Count}")
         );
-        return string.Join(" + ", events) + (cut.Verdict == Verdict.Possible ? "?" : "");
+        return string.Join(" + ", events) + (cut.Verdict == OutageCertainty.Possible ? "?" : "");
     }
 }

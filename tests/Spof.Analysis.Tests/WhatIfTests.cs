@@ -6,31 +6,35 @@ namespace Spof.Analysis.Tests;
 public sealed class WhatIfTests
 {
     [Fact]
-    public void What_needs_the_lost_thing_stops_and_the_rest_goes_on()
+    public void Dependents_of_the_failed_component_are_down_and_the_rest_stay_up()
     {
-        var result = Lose(Shop(), "db");
-        Assert.Equal(["entry:web"], result.Stops);
-        Assert.Equal(["entry:admin"], result.Survives);
-        Assert.Equal(EntryPointState.Stopped, State(result, "web", Mode.Read));
-        Assert.Equal(EntryPointState.Up, State(result, "admin", Mode.Write));
+        var result = SimulateFailure(CreateShop(), "db");
+        Assert.Equal(["entry:web"], result.DownEntryPointIds);
+        Assert.Equal(["entry:admin"], result.SurvivingEntryPointIds);
+        Assert.Equal(EntryPointState.Down, GetState(result, "web", OperationMode.Read));
+        Assert.Equal(EntryPointState.Up, GetState(result, "admin", OperationMode.Write));
     }
 
     [Fact]
-    public void Steps_tell_in_which_order_things_fall_and_because_of_what() =>
+    public void Steps_give_the_order_and_the_cause_of_each_failure() =>
         Assert.Equal(
             [(0, "db", null), (1, "api", "db"), (2, "web", "api")],
-            Lose(Shop(), "db").Steps.Select(s => (s.Round, s.ComponentId, s.BecauseOf))
+            SimulateFailure(CreateShop(), "db").Steps.Select(s => (s.Round, s.ComponentId, s.CauseComponentId))
         );
 
     [Fact]
-    public void A_soft_dependency_degrades()
+    public void A_failed_soft_dependency_degrades_its_caller()
     {
-        var result = Lose(
-            new SystemBuilder().Component("web").Component("cache").Needs("web", "cache", Strength.Soft).Entry("web"),
+        var result = SimulateFailure(
+            new SystemBuilder()
+                .AddComponent("web")
+                .AddComponent("cache")
+                .AddDependency("web", "cache", DependencyStrength.Soft)
+                .AddEntryPoint("web"),
             "cache"
         );
-        Assert.Equal(EntryPointState.Degraded, State(result, "web", Mode.Read));
-        Assert.Equal(["entry:web"], result.Survives);
+        Assert.Equal(EntryPointState.Degraded, GetState(result, "web", OperationMode.Read));
+        Assert.Equal(["entry:web"], result.SurvivingEntryPointIds);
         Assert.Equal(
             (1, "web", EntryPointState.Degraded),
             (result.Steps[1].Round, result.Steps[1].ComponentId, result.Steps[1].State)
@@ -38,43 +42,47 @@ public sealed class WhatIfTests
     }
 
     [Fact]
-    public void A_caller_of_something_degraded_is_degraded_too()
+    public void A_caller_of_a_degraded_component_is_degraded_too()
     {
         var system = new SystemBuilder()
-            .Component("web")
-            .Component("api")
-            .Component("cache")
-            .Needs("web", "api")
-            .Needs("api", "cache", Strength.Soft)
-            .Entry("web");
-        Assert.Equal(EntryPointState.Degraded, State(Lose(system, "cache"), "web", Mode.Read));
+            .AddComponent("web")
+            .AddComponent("api")
+            .AddComponent("cache")
+            .AddDependency("web", "api")
+            .AddDependency("api", "cache", DependencyStrength.Soft)
+            .AddEntryPoint("web");
+        Assert.Equal(EntryPointState.Degraded, GetState(SimulateFailure(system, "cache"), "web", OperationMode.Read));
     }
 
     [Fact]
-    public void A_dependency_of_unknown_strength_possibly_stops()
+    public void A_failed_dependency_of_unknown_strength_is_a_possible_outage()
     {
-        var result = Lose(
-            new SystemBuilder().Component("web").Component("cache").Needs("web", "cache", Strength.Unknown).Entry("web"),
+        var result = SimulateFailure(
+            new SystemBuilder()
+                .AddComponent("web")
+                .AddComponent("cache")
+                .AddDependency("web", "cache", DependencyStrength.Unknown)
+                .AddEntryPoint("web"),
             "cache"
         );
-        Assert.Equal(EntryPointState.PossiblyStopped, State(result, "web", Mode.Read));
-        Assert.Empty(result.Stops);
-        Assert.Empty(result.Survives);
+        Assert.Equal(EntryPointState.PossiblyDown, GetState(result, "web", OperationMode.Read));
+        Assert.Empty(result.DownEntryPointIds);
+        Assert.Empty(result.SurvivingEntryPointIds);
     }
 
     [Fact]
-    public void An_entry_point_with_a_call_that_may_lead_to_what_is_gone_is_not_known_to_go_on()
+    public void An_entry_point_is_unknown_if_an_unresolved_call_may_reach_the_failed_component()
     {
-        var result = Lose(Shop().CallsSomewhere("admin", "http://{tenant}"), "db");
+        var result = SimulateFailure(CreateShop().AddUnresolvedCall("admin", "http://{tenant}"), "db");
 
-        Assert.Equal(["entry:web"], result.Stops);
-        Assert.Empty(result.Survives);
-        Assert.Equal(EntryPointState.NotKnown, State(result, "admin", Mode.Read));
-        var open = Assert.Single(result.NotKnown);
+        Assert.Equal(["entry:web"], result.DownEntryPointIds);
+        Assert.Empty(result.SurvivingEntryPointIds);
+        Assert.Equal(EntryPointState.Unknown, GetState(result, "admin", OperationMode.Read));
+        var open = Assert.Single(result.UnknownEntryPoints);
         Assert.Equal(("entry:admin", 1), (open.EntryPointId, open.Count));
         Assert.Equal(
             [
-                new OpenCall(
+                new UnresolvedCall(
                     "admin",
                     "http://{tenant}",
                     "the code does not show the address",
@@ -94,182 +102,219 @@ public sealed class WhatIfTests
     [InlineData(ComponentKind.Database, ComponentKind.Cache, true)]
     [InlineData(null, ComponentKind.Cache, false)]
     [InlineData(null, ComponentKind.Scheduler, true)]
-    public void A_call_leads_only_to_what_it_can_speak_with(ComponentKind? meant, ComponentKind lost, bool goesOn)
+    public void An_unresolved_call_can_reach_only_components_of_a_compatible_kind(
+        ComponentKind? meant,
+        ComponentKind lost,
+        bool goesOn
+    )
     {
         var system = new SystemBuilder()
-            .Component("web")
-            .Component("lost", kind: lost)
-            .Entry("web")
-            .CallsSomewhere("web", "somewhere", meant);
-        Assert.Equal(goesOn ? ["entry:web"] : [], Lose(system, "lost").Survives);
+            .AddComponent("web")
+            .AddComponent("lost", kind: lost)
+            .AddEntryPoint("web")
+            .AddUnresolvedCall("web", "somewhere", meant);
+        Assert.Equal(goesOn ? ["entry:web"] : [], SimulateFailure(system, "lost").SurvivingEntryPointIds);
     }
 
     [Theory]
-    [InlineData(Strength.Hard, false, false)]
-    [InlineData(Strength.Unknown, false, false)]
-    [InlineData(Strength.Soft, false, true)]
-    [InlineData(Strength.Hard, true, true)]
-    public void Only_calls_that_a_request_needs_or_may_need_count(Strength strength, bool isSoft, bool goesOn)
+    [InlineData(DependencyStrength.Hard, false, false)]
+    [InlineData(DependencyStrength.Unknown, false, false)]
+    [InlineData(DependencyStrength.Soft, false, true)]
+    [InlineData(DependencyStrength.Hard, true, true)]
+    public void Only_unresolved_calls_that_a_request_may_require_count(DependencyStrength strength, bool isSoft, bool goesOn)
     {
         var system = new SystemBuilder()
-            .Component("web")
-            .Component("api")
-            .Component("lost")
-            .Needs("web", "api", strength)
-            .Entry("web")
-            .CallsSomewhere("api", "somewhere", isSoft: isSoft);
-        Assert.Equal(goesOn ? ["entry:web"] : [], Lose(system, "lost").Survives);
+            .AddComponent("web")
+            .AddComponent("api")
+            .AddComponent("lost")
+            .AddDependency("web", "api", strength)
+            .AddEntryPoint("web")
+            .AddUnresolvedCall("api", "somewhere", isSoft: isSoft);
+        Assert.Equal(goesOn ? ["entry:web"] : [], SimulateFailure(system, "lost").SurvivingEntryPointIds);
     }
 
     [Fact]
-    public void An_alternative_that_is_left_keeps_the_caller_up()
+    public void A_remaining_alternative_keeps_the_caller_up()
     {
-        var system = new SystemBuilder().Component("web").Component("a").Component("b").NeedsOf(1, "web", "a", "b").Entry("web");
-        Assert.Equal(EntryPointState.Up, State(Lose(system, "a"), "web", Mode.Read));
-        Assert.Equal(EntryPointState.Stopped, State(Lose(system, "a", "b"), "web", Mode.Read));
+        var system = new SystemBuilder()
+            .AddComponent("web")
+            .AddComponent("a")
+            .AddComponent("b")
+            .AddAlternatives(1, "web", "a", "b")
+            .AddEntryPoint("web");
+        Assert.Equal(EntryPointState.Up, GetState(SimulateFailure(system, "a"), "web", OperationMode.Read));
+        Assert.Equal(EntryPointState.Down, GetState(SimulateFailure(system, "a", "b"), "web", OperationMode.Read));
     }
 
     [Fact]
-    public void A_lost_component_is_gone_with_all_its_instances() =>
+    public void A_component_failure_includes_all_its_instances() =>
         Assert.Equal(
-            EntryPointState.Stopped,
-            State(Lose(new SystemBuilder().Component("web", 5).Entry("web"), "web"), "web", Mode.Read)
+            EntryPointState.Down,
+            GetState(
+                SimulateFailure(new SystemBuilder().AddComponent("web", 5).AddEntryPoint("web"), "web"),
+                "web",
+                OperationMode.Read
+            )
         );
 
     [Theory]
     [InlineData(1, EntryPointState.Up)]
     [InlineData(3, EntryPointState.Up)]
-    [InlineData(4, EntryPointState.Stopped)]
-    [InlineData(9, EntryPointState.Stopped)]
-    public void Some_instances_of_a_component_may_be_lost(int lost, EntryPointState expected)
+    [InlineData(4, EntryPointState.Down)]
+    [InlineData(9, EntryPointState.Down)]
+    public void A_failure_can_affect_only_some_instances_of_a_component(int lost, EntryPointState expected)
     {
-        var result = Lose(new SystemBuilder().Component("web", 5, 2).Entry("web"), lost);
-        Assert.Equal(expected, State(result, "web", Mode.Read));
-        Assert.Equal(lost < 5 ? [("web", lost)] : [], result.Partly.Select(p => (p.ComponentId, p.Lost)));
+        var result = SimulateFailure(new SystemBuilder().AddComponent("web", 5, 2).AddEntryPoint("web"), lost);
+        Assert.Equal(expected, GetState(result, "web", OperationMode.Read));
+        Assert.Equal(lost < 5 ? [("web", lost)] : [], result.PartialFailures.Select(p => (p.ComponentId, p.FailedInstanceCount)));
     }
 
     [Fact]
-    public void The_other_instances_carry_the_load_of_the_lost_one()
+    public void The_other_instances_carry_the_load_of_the_failed_one()
     {
-        var carried = Lose(new SystemBuilder().Loaded("web", 3, 120, 100).Entry("web"), 1);
-        Assert.Equal((EntryPointState.Up, 0.6m), (State(carried, "web", Mode.Read), carried.Partly.Single().Load!.Utilisation));
-        var overloaded = Lose(new SystemBuilder().Loaded("web", 3, 240, 100).Entry("web"), 1);
+        var carried = SimulateFailure(new SystemBuilder().AddComponentWithLoad("web", 3, 120, 100).AddEntryPoint("web"), 1);
         Assert.Equal(
-            (EntryPointState.Stopped, 1.2m),
-            (State(overloaded, "web", Mode.Read), overloaded.Partly.Single().Load!.Utilisation)
+            (EntryPointState.Up, 0.6m),
+            (GetState(carried, "web", OperationMode.Read), carried.PartialFailures.Single().Load!.Utilisation)
         );
-        Assert.NotNull(Lose(new SystemBuilder().Component("web", 3).Entry("web"), 1).Partly.Single().UnknownReason);
+        var overloaded = SimulateFailure(new SystemBuilder().AddComponentWithLoad("web", 3, 240, 100).AddEntryPoint("web"), 1);
+        Assert.Equal(
+            (EntryPointState.Down, 1.2m),
+            (GetState(overloaded, "web", OperationMode.Read), overloaded.PartialFailures.Single().Load!.Utilisation)
+        );
+        Assert.NotNull(
+            SimulateFailure(new SystemBuilder().AddComponent("web", 3).AddEntryPoint("web"), 1)
+                .PartialFailures.Single()
+                .UnknownReason
+        );
     }
 
     [Fact]
     public void One_instance_of_a_store_may_be_the_primary()
     {
         var store = new SystemBuilder()
-            .Component(
+            .AddComponent(
                 "web",
                 2,
                 kind: ComponentKind.Database,
                 style: ReplicationStyle.PrimaryReplica,
                 failover: FailoverKind.Manual
             )
-            .Entry("web");
+            .AddEntryPoint("web");
         Assert.Equal(
-            (EntryPointState.Up, EntryPointState.PossiblyStopped),
-            (State(Lose(store, 1), "web", Mode.Read), State(Lose(store, 1), "web", Mode.Write))
+            (EntryPointState.Up, EntryPointState.PossiblyDown),
+            (
+                GetState(SimulateFailure(store, 1), "web", OperationMode.Read),
+                GetState(SimulateFailure(store, 1), "web", OperationMode.Write)
+            )
         );
     }
 
     [Fact]
-    public void A_lost_zone_takes_the_instances_of_its_hosts()
+    public void A_zone_failure_takes_down_the_instances_on_its_hosts()
     {
         var system = new SystemBuilder()
-            .Domain(DomainKind.Zone, "a")
-            .Domain(DomainKind.Host, "h1", "domain:zone/a")
-            .Domain(DomainKind.Host, "h2")
-            .Component("one", 2, placements: In(DomainKind.Host, ("h1", 2)))
-            .Component("two", 2, placements: In(DomainKind.Host, ("h1", 1), ("h2", 1)))
-            .Entry("one")
-            .Entry("two");
-        var result = Lose(system, "domain:zone/a");
-        Assert.Equal(["entry:one"], result.Stops);
-        Assert.Equal(["entry:two"], result.Survives);
-        Assert.Equal(["entry:one", "entry:two"], Lose(system, "domain:zone/a", "domain:host/h2").Stops);
+            .AddDomain(FailureDomainKind.Zone, "a")
+            .AddDomain(FailureDomainKind.Host, "h1", "domain:zone/a")
+            .AddDomain(FailureDomainKind.Host, "h2")
+            .AddComponent("one", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+            .AddComponent("two", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1), ("h2", 1)))
+            .AddEntryPoint("one")
+            .AddEntryPoint("two");
+        var result = SimulateFailure(system, "domain:zone/a");
+        Assert.Equal(["entry:one"], result.DownEntryPointIds);
+        Assert.Equal(["entry:two"], result.SurvivingEntryPointIds);
+        Assert.Equal(["entry:one", "entry:two"], SimulateFailure(system, "domain:zone/a", "domain:host/h2").DownEntryPointIds);
     }
 
     [Fact]
-    public void Reads_and_writes_are_told_apart()
+    public void Reads_and_writes_are_reported_separately()
     {
-        var result = Lose(
-            new SystemBuilder().Component("web").Component("queue").Needs("web", "queue", access: Access.Write).Entry("web"),
+        var result = SimulateFailure(
+            new SystemBuilder()
+                .AddComponent("web")
+                .AddComponent("queue")
+                .AddDependency("web", "queue", access: AccessModes.Write)
+                .AddEntryPoint("web"),
             "queue"
         );
-        Assert.Equal(
-            [EntryPointState.Up, EntryPointState.Stopped, EntryPointState.Stopped],
-            result.Outcomes.Select(o => o.State)
-        );
-        Assert.Equal([Mode.Write], result.Steps.Single(s => s.ComponentId == "web").Modes);
-        Assert.Equal(["entry:web"], result.Stops);
+        Assert.Equal([EntryPointState.Up, EntryPointState.Down, EntryPointState.Down], result.Outcomes.Select(o => o.State));
+        Assert.Equal([OperationMode.Write], result.Steps.Single(s => s.ComponentId == "web").Modes);
+        Assert.Equal(["entry:web"], result.DownEntryPointIds);
     }
 
     [Fact]
-    public void What_only_start_up_needs_does_not_stop_what_runs()
+    public void A_failed_startup_dependency_does_not_affect_running_instances()
     {
-        var result = Lose(
-            new SystemBuilder().Component("web").Component("vault").Needs("web", "vault", phase: Phase.Startup).Entry("web"),
+        var result = SimulateFailure(
+            new SystemBuilder()
+                .AddComponent("web")
+                .AddComponent("vault")
+                .AddDependency("web", "vault", phase: UsagePhases.Startup)
+                .AddEntryPoint("web"),
             "vault"
         );
-        Assert.Empty(result.Stops);
-        Assert.Equal(EntryPointState.Stopped, State(result, "web", Mode.Start));
+        Assert.Empty(result.DownEntryPointIds);
+        Assert.Equal(EntryPointState.Down, GetState(result, "web", OperationMode.Start));
     }
 
     [Fact]
-    public void An_alias_is_as_good_as_an_id() =>
-        Assert.Equal(["db"], Lose(new SystemBuilder().Component(Made("db") with { Aliases = ["svc"] }).Entry("db"), "svc").Lost);
+    public void An_alias_can_be_used_instead_of_an_id() =>
+        Assert.Equal(
+            ["db"],
+            SimulateFailure(
+                new SystemBuilder().AddComponent(CreateComponent("db") with { Aliases = ["svc"] }).AddEntryPoint("db"),
+                "svc"
+            ).FailedNodeIds
+        );
 
     [Fact]
-    public void What_does_not_exist_is_refused_by_name()
+    public void An_unknown_component_is_rejected_by_name()
     {
-        Assert.Contains("'nothing'", Assert.Throws<ArgumentException>(() => Lose(Shop(), "nothing")).Message);
+        Assert.Contains("'nothing'", Assert.Throws<ArgumentException>(() => SimulateFailure(CreateShop(), "nothing")).Message);
         Assert.Contains(
             "'elsewhere'",
-            Assert.Throws<ArgumentException>(() => WhatIf.Lose(Shop().Build(), "elsewhere", ["db"])).Message
+            Assert
+                .Throws<ArgumentException>(() => FailureSimulator.SimulateFailure(CreateShop().Build(), "elsewhere", ["db"]))
+                .Message
         );
     }
 
     [Fact]
-    public void A_text_is_looked_up_as_id_then_as_name_then_as_the_end_of_an_id()
+    public void A_component_is_looked_up_by_id_then_by_name_then_by_id_suffix()
     {
         var target = new SystemBuilder()
-            .Domain(DomainKind.Zone, "a")
-            .Component(Made("k8s:shop/Deployment/web") with { Name = "web", Aliases = ["k8s:shop/Service/front"] })
-            .Component(Made("k8s:pay/Deployment/api") with { Name = "api" })
-            .Component(Made("k8s:shop/Deployment/api") with { Name = "api" })
+            .AddDomain(FailureDomainKind.Zone, "a")
+            .AddComponent(CreateComponent("k8s:shop/Deployment/web") with { Name = "web", Aliases = ["k8s:shop/Service/front"] })
+            .AddComponent(CreateComponent("k8s:pay/Deployment/api") with { Name = "api" })
+            .AddComponent(CreateComponent("k8s:shop/Deployment/api") with { Name = "api" })
             .Build()
             .Targets[0];
-        Assert.Equal(["k8s:shop/Deployment/web"], WhatIf.Find(target, "k8s:shop/Service/front"));
-        Assert.Equal(["k8s:shop/Deployment/web"], WhatIf.Find(target, "front"));
-        Assert.Equal(["k8s:pay/Deployment/api", "k8s:shop/Deployment/api"], WhatIf.Find(target, "api"));
-        Assert.Equal(["k8s:shop/Deployment/api"], WhatIf.Find(target, "k8s:shop/Deployment/api"));
-        Assert.Equal(["domain:zone/a"], WhatIf.Find(target, "a"));
-        Assert.Empty(WhatIf.Find(target, "nothing"));
+        Assert.Equal(["k8s:shop/Deployment/web"], FailureSimulator.FindNodeIds(target, "k8s:shop/Service/front"));
+        Assert.Equal(["k8s:shop/Deployment/web"], FailureSimulator.FindNodeIds(target, "front"));
+        Assert.Equal(["k8s:pay/Deployment/api", "k8s:shop/Deployment/api"], FailureSimulator.FindNodeIds(target, "api"));
+        Assert.Equal(["k8s:shop/Deployment/api"], FailureSimulator.FindNodeIds(target, "k8s:shop/Deployment/api"));
+        Assert.Equal(["domain:zone/a"], FailureSimulator.FindNodeIds(target, "a"));
+        Assert.Empty(FailureSimulator.FindNodeIds(target, "nothing"));
     }
 
-    private static SystemBuilder Shop() =>
+    private static SystemBuilder CreateShop() =>
         new SystemBuilder()
-            .Component("web", 2)
-            .Component("api", 2)
-            .Component("db")
-            .Component("admin")
-            .Needs("web", "api")
-            .Needs("api", "db")
-            .Entry("web")
-            .Entry("admin");
+            .AddComponent("web", 2)
+            .AddComponent("api", 2)
+            .AddComponent("db")
+            .AddComponent("admin")
+            .AddDependency("web", "api")
+            .AddDependency("api", "db")
+            .AddEntryPoint("web")
+            .AddEntryPoint("admin");
 
-    private static WhatIfResult Lose(SystemBuilder system, params string[] ids) => WhatIf.Lose(system.Build(), "k8s", ids);
+    private static FailureSimulationResult SimulateFailure(SystemBuilder system, params string[] ids) =>
+        FailureSimulator.SimulateFailure(system.Build(), "k8s", ids);
 
-    private static WhatIfResult Lose(SystemBuilder system, int instances) =>
-        WhatIf.Lose(system.Build(), "k8s", [new LostNode("web", instances)]);
+    private static FailureSimulationResult SimulateFailure(SystemBuilder system, int instances) =>
+        FailureSimulator.SimulateFailure(system.Build(), "k8s", [new FailedNode("web", instances)]);
 
-    private static EntryPointState State(WhatIfResult result, string entry, Mode mode) =>
+    private static EntryPointState GetState(FailureSimulationResult result, string entry, OperationMode mode) =>
         result.Outcomes.Single(o => o.EntryPointId == "entry:" + entry && o.Mode == mode).State;
 }

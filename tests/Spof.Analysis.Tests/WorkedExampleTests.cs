@@ -6,32 +6,42 @@ using static Spof.Analysis.Tests.SystemBuilder;
 
 namespace Spof.Analysis.Tests;
 
-/// <summary>Recomputes the worked example of <c>docs/analysis.md</c> and compares it with what the page says.</summary>
+/// <summary>Recomputes the worked example of <c>docs/analysis.md</c> and compares it with the documented results.</summary>
 public sealed class WorkedExampleTests
 {
     [Fact]
-    public void The_page_shows_what_the_analysis_answers()
+    public void The_documented_example_matches_the_analysis()
     {
-        var page = File.ReadAllText(Path.Combine(RepositoryRoot(), "docs", "analysis.md")).ReplaceLineEndings("\n");
-        Assert.Contains("```text\n" + Answers() + "```\n", page);
+        var page = File.ReadAllText(Path.Combine(FindRepositoryRoot(), "docs", "analysis.md")).ReplaceLineEndings("\n");
+        Assert.Contains("```text\n" + FormatResults() + "```\n", page);
     }
 
     [Fact]
-    public void The_page_shows_the_availability_of_its_example()
+    public void The_documented_availability_matches_the_analysis()
     {
         var system = new SystemBuilder()
-            .Component(PublishedAnswerTests.Stated(Made("shop") with { Instances = Count.Exactly(2) }, 99.5))
-            .Component(PublishedAnswerTests.Stated(Made("orders-db"), 99.95))
-            .Component(PublishedAnswerTests.Stated(Made("host:pay.example.com") with { Kind = ComponentKind.ThirdParty }, 99.9))
-            .Needs("shop", "orders-db")
-            .Needs("shop", "host:pay.example.com", access: Access.Write)
-            .Entry("shop");
+            .AddComponent(
+                PublishedAnswerTests.WithAvailability(CreateComponent("shop") with { Instances = Count.FromExact(2) }, 99.5)
+            )
+            .AddComponent(PublishedAnswerTests.WithAvailability(CreateComponent("orders-db"), 99.95))
+            .AddComponent(
+                PublishedAnswerTests.WithAvailability(
+                    CreateComponent("host:pay.example.com") with
+                    {
+                        Kind = ComponentKind.ThirdParty,
+                    },
+                    99.9
+                )
+            )
+            .AddDependency("shop", "orders-db")
+            .AddDependency("shop", "host:pay.example.com", access: AccessModes.Write)
+            .AddEntryPoint("shop");
         var text = new StringBuilder();
-        foreach (var estimate in system.Analyse().Targets[0].Availability!.EntryPoints)
+        foreach (var estimate in system.Analyze().Targets[0].Availability!.EntryPoints)
         {
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"{estimate.Mode.ToString().ToLowerInvariant(), -7} {estimate.Percent} %    {EntryPointAvailability.MinutesPerYear(estimate.Percent!.Value):0} minutes a year\n"
+                $"{estimate.Mode.ToString().ToLowerInvariant(), -7} {estimate.Percent} %    {EntryPointAvailability.GetDowntimeMinutesPerYear(estimate.Percent!.Value):0} minutes a year\n"
             );
             foreach (var share in estimate.Shares)
             {
@@ -42,23 +52,23 @@ public sealed class WorkedExampleTests
             }
         }
 
-        var page = File.ReadAllText(Path.Combine(RepositoryRoot(), "docs", "analysis.md")).ReplaceLineEndings("\n");
+        var page = File.ReadAllText(Path.Combine(FindRepositoryRoot(), "docs", "analysis.md")).ReplaceLineEndings("\n");
         Assert.Contains("```text\n" + text + "```\n", page, StringComparison.Ordinal);
     }
 
-    private static string Answers()
+    private static string FormatResults()
     {
-        var system = Shop();
+        var system = CreateShop();
         var text = new StringBuilder();
-        foreach (var mode in Enum.GetValues<Mode>())
+        foreach (var mode in Enum.GetValues<OperationMode>())
         {
-            foreach (var cut in system.Cuts(mode))
+            foreach (var cut in system.GetCutSets(mode))
             {
                 text.Append($"{mode.ToString().ToLowerInvariant(), -6} {cut}\n");
             }
         }
 
-        foreach (var finding in system.Analyse().Findings)
+        foreach (var finding in system.Analyze().Findings)
         {
             text.Append(
                 $"{finding.Rank.ToString("F1", System.Globalization.CultureInfo.InvariantCulture), 5}  {finding.RuleId} {finding.Level.ToString().ToLowerInvariant(), -7} {finding.Message.Split(" Not known")[0]}\n"
@@ -68,50 +78,50 @@ public sealed class WorkedExampleTests
         return text.ToString();
     }
 
-    private static SystemBuilder Shop() =>
+    private static SystemBuilder CreateShop() =>
         new SystemBuilder()
-            .Domain(DomainKind.Zone, "a")
-            .Domain(DomainKind.Zone, "b")
-            .Component("shop", 3)
-            .Component("orders", 2, placements: Together(DomainKind.Host, 1, null))
-            .Component(
+            .AddDomain(FailureDomainKind.Zone, "a")
+            .AddDomain(FailureDomainKind.Zone, "b")
+            .AddComponent("shop", 3)
+            .AddComponent("orders", 2, placements: CreateUnnamedPlacement(FailureDomainKind.Host, 1, null))
+            .AddComponent(
                 "orders-db",
                 2,
                 1,
                 ComponentKind.Database,
                 ReplicationStyle.PrimaryReplica,
                 FailoverKind.Manual,
-                In(DomainKind.Zone, ("a", 1), ("b", 1))
+                CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1))
             )
-            .Component(
+            .AddComponent(
                 "etcd",
                 3,
                 2,
                 ComponentKind.Coordination,
                 ReplicationStyle.Quorum,
-                placements: In(DomainKind.Zone, ("a", 2), ("b", 1))
+                placements: CreatePlacement(FailureDomainKind.Zone, ("a", 2), ("b", 1))
             )
-            .Component("cache", kind: ComponentKind.Cache)
-            .Component("vault", kind: ComponentKind.SecretStore)
-            .ThirdParty("pay.example.com")
-            .ThirdParty("bank.example.com")
-            .Needs("shop", "orders")
-            .Needs("shop", "cache", Strength.Soft)
-            .Needs("orders", "orders-db")
-            .Needs("orders", "etcd")
-            .Needs("orders", "vault", phase: Phase.Startup)
-            .Depends(
+            .AddComponent("cache", kind: ComponentKind.Cache)
+            .AddComponent("vault", kind: ComponentKind.SecretStore)
+            .AddThirdParty("pay.example.com")
+            .AddThirdParty("bank.example.com")
+            .AddDependency("shop", "orders")
+            .AddDependency("shop", "cache", DependencyStrength.Soft)
+            .AddDependency("orders", "orders-db")
+            .AddDependency("orders", "etcd")
+            .AddDependency("orders", "vault", phase: UsagePhases.Startup)
+            .AddDependencyRecord(
                 new Dependency
                 {
                     From = "orders",
                     Targets = ["host:pay.example.com", "host:bank.example.com"],
-                    Strength = Strength.Hard,
-                    Access = Access.Write,
+                    Strength = DependencyStrength.Hard,
+                    Access = AccessModes.Write,
                 }
             )
-            .Entry("shop", 0);
+            .AddEntryPoint("shop", 0);
 
-    internal static string RepositoryRoot()
+    internal static string FindRepositoryRoot()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);
         while (folder is not null && !File.Exists(Path.Combine(folder.FullName, "SpofAnalyzers.sln")))

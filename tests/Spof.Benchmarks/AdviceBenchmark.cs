@@ -5,7 +5,10 @@ using Spof.Benchmarks.Systems;
 
 namespace Spof.Benchmarks;
 
-/// <summary>Cost of advice on generated data centres, beside the assessment that it is for: warm, in CPU seconds of the process.</summary>
+/// <summary>
+/// Measures the warm cost of advice on generated data centers, in process CPU seconds, and compares it with the cost of the
+/// assessment.
+/// </summary>
 internal sealed class AdviceBenchmark(TextWriter output)
 {
     private const int Runs = 3;
@@ -24,15 +27,17 @@ internal sealed class AdviceBenchmark(TextWriter output)
         {
             var system = SystemGenerator.Create(shape);
             var target = system.Targets[0];
-            var (analysis, assessment) = Best(() =>
-                SystemAnalyzer.Analyse(
+            var (analysis, assessment) = MeasureFastest(() =>
+                SystemAnalyzer.Analyze(
                     system,
-                    new AnalysisOptions { Advice = false, Availability = false },
+                    new AnalysisOptions { ShouldRecommendFixes = false, ShouldEstimateAvailability = false },
                     CancellationToken.None
                 )
             );
-            var (advising, advice) = Best(() =>
-                SystemAnalyzer.Advise(assessment, target.Id, PriceList.Default, budget: null, CancellationToken.None).Advice
+            var (advising, advice) = MeasureFastest(() =>
+                SystemAnalyzer
+                    .RecommendFixes(assessment, target.Id, PriceList.Default, budget: null, CancellationToken.None)
+                    .Advice
             );
             output.WriteLine(
                 string.Create(
@@ -43,7 +48,7 @@ internal sealed class AdviceBenchmark(TextWriter output)
         }
     }
 
-    private static (double Seconds, T Answer) Best<T>(Func<T> ask)
+    private static (double Seconds, T Answer) MeasureFastest<T>(Func<T> ask)
     {
         var answer = ask();
         var best = TimeSpan.MaxValue;

@@ -6,8 +6,8 @@ using Spof.Benchmarks.Measurement;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// What the package costs a build: the compiler's own report of all analyzers beside those of neighbouring packages, and the CPU time of
-/// the compiler server with the package and without it, over the same calls of the compiler.
+/// Measures the build cost of the package: the compiler's analyzer report, compared with similar packages, and the CPU time of
+/// the compiler server for the same compiler calls with and without the package.
 /// </summary>
 internal sealed class AnalyzerBenchmark(string package, TextWriter output)
 {
@@ -23,15 +23,15 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
         var version = Path.GetFileNameWithoutExtension(package)[(Ours.Length + 1)..];
         var solution = SolutionGenerator.Write(folder, projects, files, analyzers: [.. Neighbours, (Ours, version)]);
         await output.WriteLineAsync($"{solution.Projects} projects, {solution.Files} files, {solution.Lines} lines");
-        var calls = await CallsAsync(folder, solution.SolutionFile);
+        var calls = await RecordCompilerCallsAsync(folder, solution.SolutionFile);
         await ReportAsync(calls);
         await CompareAsync(calls, repetitions);
         await new EditorBenchmark(output).RunAsync(calls);
     }
 
-    private async Task<IReadOnlyList<CompilerCall>> CallsAsync(string folder, string solution)
+    private async Task<IReadOnlyList<CompilerCall>> RecordCompilerCallsAsync(string folder, string solution)
     {
-        // The package is taken into a folder of its own, so that another one of that version that is in the cache is not taken for it.
+        // Restore the package into a separate folder, so that a cached package with the same version is not used instead.
         var packages = new Dictionary<string, string?> { ["NUGET_PACKAGES"] = Path.Join(folder, ".packages") };
         string[] source = ["-p:RestoreAdditionalProjectSources=" + Path.GetDirectoryName(package), "-p:NuGetAudit=false"];
         await ChildProcess.RunAsync("dotnet", ["restore", solution, .. source], folder, packages);
@@ -52,18 +52,21 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
             packages
         );
         return build.ExitCode == 0
-            ? BuildLog.Calls(log)
+            ? BuildLog.ReadCompilerCalls(log)
             : throw new InvalidOperationException("The generated solution does not build.");
     }
 
-    /// <summary>All packages in one build: whoever looks at a method first pays for binding it, so only these figures compare.</summary>
+    /// <summary>
+    /// Reports all packages from one build. The first analyzer to visit a method pays for binding it, so only figures from the
+    /// same build are comparable.
+    /// </summary>
     private async Task ReportAsync(IReadOnlyList<CompilerCall> calls)
     {
-        using var server = Server();
+        using var server = CreateServer();
         var seconds = new Dictionary<string, double>(StringComparer.Ordinal);
         foreach (var call in calls)
         {
-            AnalyzerReport.Add(await server.CompileAsync(call.With("/reportanalyzer")), seconds, a => a == Ours);
+            AnalyzerReport.Add(await server.CompileAsync(call.WithArguments("/reportanalyzer")), seconds, a => a == Ours);
         }
 
         await output.WriteLineAsync("| analyzers | s | ours to it |");
@@ -79,13 +82,13 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
     private async Task CompareAsync(IReadOnlyList<CompilerCall> calls, int repetitions)
     {
         var neighbours = Neighbours.Select(n => n.Id).ToArray();
-        CompilerCall[] with = [.. calls.Select(c => c.Without(neighbours))];
-        CompilerCall[] without = [.. with.Select(c => c.Without(Ours))];
+        CompilerCall[] with = [.. calls.Select(c => c.WithoutPackages(neighbours))];
+        CompilerCall[] without = [.. with.Select(c => c.WithoutPackages(Ours))];
         var (cheapestWith, cheapestWithout) = (double.MaxValue, double.MaxValue);
         for (var i = 0; i < repetitions; i++)
         {
-            cheapestWithout = Math.Min(cheapestWithout, await CostAsync(without));
-            cheapestWith = Math.Min(cheapestWith, await CostAsync(with));
+            cheapestWithout = Math.Min(cheapestWithout, await MeasureCpuAsync(without));
+            cheapestWith = Math.Min(cheapestWith, await MeasureCpuAsync(with));
         }
 
         await output.WriteLineAsync(
@@ -96,9 +99,9 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
         );
     }
 
-    private static async Task<double> CostAsync(IEnumerable<CompilerCall> calls)
+    private static async Task<double> MeasureCpuAsync(IEnumerable<CompilerCall> calls)
     {
-        using var server = Server();
+        using var server = CreateServer();
         foreach (var call in calls)
         {
             await server.CompileAsync(call);
@@ -107,5 +110,5 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
         return server.CpuSeconds;
     }
 
-    private static CompilerServer Server() => new(Path.Join(Sdk.Folder(), "Roslyn", "bincore", "csc.dll"));
+    private static CompilerServer CreateServer() => new(Path.Join(Sdk.FindFolder(), "Roslyn", "bincore", "csc.dll"));
 }

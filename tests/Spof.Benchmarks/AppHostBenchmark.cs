@@ -4,9 +4,9 @@ using Spof.Benchmarks.Measurement;
 
 namespace Spof.Benchmarks;
 
-/// <summary>What an app host adds to the scan of a solution that has no other manifests.</summary>
-/// <param name="tool">The executable of spof.</param>
-/// <param name="output">Where the figures go.</param>
+/// <summary>Measures the cost that an AppHost adds to the scan of a solution without other manifests.</summary>
+/// <param name="tool">The spof executable.</param>
+/// <param name="output">Receives the results.</param>
 internal sealed class AppHostBenchmark(string tool, TextWriter output)
 {
     public async Task RunAsync(string folder, int projects, int files, int repetitions)
@@ -18,7 +18,7 @@ internal sealed class AppHostBenchmark(string tool, TextWriter output)
             Directory.Delete(Path.Join(tree, "deploy"), recursive: true);
         }
 
-        WriteHost(trees[1]);
+        WriteAppHost(trees[1]);
         double[] least = [double.MaxValue, double.MaxValue];
         for (var run = 0; run < 2 * repetitions; run++)
         {
@@ -36,7 +36,7 @@ internal sealed class AppHostBenchmark(string tool, TextWriter output)
         );
     }
 
-    private static void WriteHost(string tree)
+    private static void WriteAppHost(string tree)
     {
         var areas = Directory
             .GetDirectories(Path.Join(tree, "src"), "*.Api")

@@ -8,8 +8,8 @@ using Spof.Model.Json;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// Cost of whole answers about large systems, in CPU seconds of one run: cut sets with their explanations and findings, then the availability of every
-/// entry point, then <c>spof.json</c>.
+/// Measures the full assessment of large systems, in CPU seconds of one run: cut sets with their explanations and findings, the
+/// availability of every entry point, and <c>spof.json</c>.
 /// </summary>
 internal sealed class AssessmentBenchmark(TextWriter output)
 {
@@ -29,14 +29,14 @@ internal sealed class AssessmentBenchmark(TextWriter output)
             var system = SystemGenerator.Create(shape);
             var target = system.Targets[0];
             var (analysis, assessment) = Measure(() =>
-                SystemAnalyzer.Analyse(
+                SystemAnalyzer.Analyze(
                     system,
-                    new AnalysisOptions { Availability = false, Advice = false },
+                    new AnalysisOptions { ShouldEstimateAvailability = false, ShouldRecommendFixes = false },
                     CancellationToken.None
                 )
             );
             var (estimating, availability) = Measure(() =>
-                AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default)
+                AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityDefaults.Default)
             );
             var (writing, length) = Measure(() =>
             {
@@ -56,7 +56,7 @@ internal sealed class AssessmentBenchmark(TextWriter output)
 
     private static (double Seconds, T Answer) Measure<T>(Func<T> ask)
     {
-        // Of the whole process, because deep trees are solved on threads of their own.
+        // Measure the whole process, because deep trees are solved on separate threads.
         var start = Environment.CpuUsage.TotalTime;
         var answer = ask();
         return ((Environment.CpuUsage.TotalTime - start).TotalSeconds, answer);

@@ -5,12 +5,12 @@ using Spof.Benchmarks.Measurement;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// What a scan costs with one build of the tool beside another. Both run in turns, so that what else the machine does meets both, and the
-/// cheapest run of each counts.
+/// Compares the scan cost of two builds of the tool. The builds run alternately, so that background load affects both, and the
+/// fastest run of each counts.
 /// </summary>
-/// <param name="oldTool">The executable of the build to compare with.</param>
-/// <param name="newTool">That of the build that is measured.</param>
-/// <param name="output">Where the table goes.</param>
+/// <param name="oldTool">The executable of the baseline build.</param>
+/// <param name="newTool">The executable of the measured build.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class BuildComparison(string oldTool, string newTool, TextWriter output)
 {
     public async Task RunAsync(string folder, string sample, int documents, int repetitions)
@@ -36,7 +36,7 @@ internal sealed class BuildComparison(string oldTool, string newTool, TextWriter
 
     private async Task CompareAsync(string work, string scanned, int repetitions, string folder, string[] options)
     {
-        var (before, after) = (new Best(), new Best());
+        var (before, after) = (new BestMeasurement(), new BestMeasurement());
 
         // A scan that may use the cache is preceded by one that fills it.
         var first = options.Contains("--no-cache") ? 1 : 0;
@@ -65,13 +65,13 @@ internal sealed class BuildComparison(string oldTool, string newTool, TextWriter
         );
     }
 
-    private sealed class Best
+    private sealed class BestMeasurement
     {
         public double Cpu { get; private set; } = double.PositiveInfinity;
 
         public double Memory { get; private set; } = double.PositiveInfinity;
 
-        public void Add(Measured run)
+        public void Add(ProcessMeasurement run)
         {
             Cpu = Math.Min(Cpu, run.CpuSeconds);
             Memory = Math.Min(Memory, run.PeakMegabytes ?? double.PositiveInfinity);

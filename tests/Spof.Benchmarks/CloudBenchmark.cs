@@ -4,10 +4,13 @@ using Spof.Benchmarks.Measurement;
 
 namespace Spof.Benchmarks;
 
-/// <summary>What a scan of 10,000 Kubernetes documents, 2,000 Terraform resources in 50 modules and 500 CloudFormation resources costs beside checkov and trivy.</summary>
-/// <param name="tool">The executable of spof.</param>
-/// <param name="scanners">Folder with <c>checkov</c> and <c>trivy</c>.</param>
-/// <param name="output">Where the table goes.</param>
+/// <summary>
+/// Compares spof with checkov and trivy on 10,000 Kubernetes documents, 2,000 Terraform resources in 50 modules and 500
+/// CloudFormation resources.
+/// </summary>
+/// <param name="tool">The spof executable.</param>
+/// <param name="scanners">The folder with <c>checkov</c> and <c>trivy</c>.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class CloudBenchmark(string tool, string scanners, TextWriter output)
 {
     private const int Modules = 50;
@@ -30,7 +33,7 @@ internal sealed class CloudBenchmark(string tool, string scanners, TextWriter ou
             )
         );
 
-        // In one process, so that its memory is all that it takes.
+        // Run in one process, so that the measured memory is the total.
         await RowAsync(
             "checkov",
             await ChildProcess.RunAsync(
@@ -49,7 +52,7 @@ internal sealed class CloudBenchmark(string tool, string scanners, TextWriter ou
             )
         );
 
-        Task RowAsync(string name, Measured run) =>
+        Task RowAsync(string name, ProcessMeasurement run) =>
             output.WriteLineAsync(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -70,13 +73,13 @@ internal sealed class CloudBenchmark(string tool, string scanners, TextWriter ou
                 $"infra/modules/m{i}/main.tf",
                 "variable \"team\" { type = string }\nvariable \"size\" { type = number }\n",
                 ServicesOfModule,
-                Service
+                CreateService
             );
         }
 
         for (var i = 0; i < Stacks; i++)
         {
-            Write($"stacks/s{i}.yaml", "AWSTemplateFormatVersion: '2010-09-09'\nResources:\n", FunctionsOfStack, Function);
+            Write($"stacks/s{i}.yaml", "AWSTemplateFormatVersion: '2010-09-09'\nResources:\n", FunctionsOfStack, CreateFunction);
         }
 
         void Write(string path, string head, int count, Func<int, string> part)
@@ -87,8 +90,8 @@ internal sealed class CloudBenchmark(string tool, string scanners, TextWriter ou
         }
     }
 
-    /// <summary>Five resources.</summary>
-    private static string Service(int i) =>
+    /// <summary>Returns the five resources of one service.</summary>
+    private static string CreateService(int i) =>
         $$"""
             resource "aws_security_group" "s{{i}}" { name = "${var.team}-{{i}}" }
             resource "aws_lb_target_group" "s{{i}}" { port = 8080 }
@@ -110,8 +113,8 @@ internal sealed class CloudBenchmark(string tool, string scanners, TextWriter ou
 
             """;
 
-    /// <summary>Five resources.</summary>
-    private static string Function(int i) =>
+    /// <summary>Returns the five resources of one function.</summary>
+    private static string CreateFunction(int i) =>
         $$"""
               Logs{{i}}: { Type: 'AWS::Logs::LogGroup' }
               Queue{{i}}: { Type: 'AWS::SQS::Queue' }

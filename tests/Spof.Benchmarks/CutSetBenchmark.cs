@@ -6,11 +6,12 @@ using Spof.Model;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// Cost of all minimal cut sets of order 1 and 2 of every entry point of generated data centres: of the analysis alone, on one core and
-/// warm, and of a program from the model file to the answers, start-up included; beside the reference solver in the same run.
+/// Measures the cost of all minimal cut sets of order 1 and 2 for every entry point of generated data centers. It times the
+/// analysis alone, warm and on one core, and a whole process from model file to results, including startup. The reference solver
+/// is measured in the same run.
 /// </summary>
-/// <param name="scram">The reference solver; null to measure without.</param>
-/// <param name="output">Where the table goes.</param>
+/// <param name="scram">The reference solver, or null to skip it.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class CutSetBenchmark(string? scram, TextWriter output)
 {
     private const int Runs = 15;
@@ -28,9 +29,9 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
         new("M4, order 1", Ports: 64, Services: 67_760, Entries: 8_591, HasDependencies: true, MaxOrder: 1),
     ];
 
-    /// <param name="folder">Where the models are written.</param>
-    /// <param name="only">Name of the one model to run; null for all.</param>
-    /// <param name="withFiles">False to measure the analysis alone.</param>
+    /// <param name="folder">The folder to write the models to.</param>
+    /// <param name="only">The name of the model to run, or null for all.</param>
+    /// <param name="withFiles">False to measure only the analysis.</param>
     public async Task RunAsync(string folder, string? only, bool withFiles)
     {
         await output.WriteLineAsync(
@@ -41,8 +42,8 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
         foreach (var shape in Shapes.Where(s => only is null || s.Name == only))
         {
             var system = SystemGenerator.Create(shape);
-            await AnalyseAsync(shape, system);
-            await ChangeAsync(shape, system);
+            await MeasureAnalysisAsync(shape, system);
+            await MeasureChangesAsync(shape, system);
             if (withFiles)
             {
                 await RunFilesAsync(shape, system, folder);
@@ -52,9 +53,9 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
         }
     }
 
-    private async Task AnalyseAsync(SystemShape shape, SystemModel system)
+    private async Task MeasureAnalysisAsync(SystemShape shape, SystemModel system)
     {
-        var compiled = new SolvedSystem(system, shape.MaxOrder);
+        var compiled = new BenchmarkSystemSolver(system, shape.MaxOrder);
         var before = GC.GetAllocatedBytesForCurrentThread();
         var families = compiled.Solve();
         var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
@@ -74,8 +75,10 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
         );
     }
 
-    /// <summary>Median and slowest of random changes, each of one dependency and measured from the changed model to the answers.</summary>
-    private async Task ChangeAsync(SystemShape shape, SystemModel system)
+    /// <summary>
+    /// Measures the median and maximum time from changed model to results, over random changes of one dependency.
+    /// </summary>
+    private async Task MeasureChangesAsync(SystemShape shape, SystemModel system)
     {
         if (shape.MaxOrder < 2)
         {
@@ -83,17 +86,17 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
             return;
         }
 
-        var kept = new KeptSystem(system);
+        var kept = new IncrementalSystemSolver(system);
         var times = new double[Changes];
         var random = new Random(Changes);
         for (var i = 0; i < Changes; i++)
         {
-            var changed = SystemGenerator.ChangeOne(system.Targets[0], random);
+            var changed = SystemGenerator.ChangeOneDependency(system.Targets[0], random);
             times[i] = double.MaxValue;
             for (var run = 0; run < RunsOfChange; run++)
             {
                 var start = ThreadClock.Now;
-                kept.After(changed);
+                kept.SolveAfterChange(changed);
                 times[i] = Math.Min(times[i], ThreadClock.Now - start);
             }
         }
@@ -129,7 +132,7 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
         );
     }
 
-    private void Write(Measured? run) =>
+    private void Write(ProcessMeasurement? run) =>
         output.Write(
             run is null
                 ? " no answer | |"

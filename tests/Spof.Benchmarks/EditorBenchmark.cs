@@ -7,7 +7,9 @@ using Spof.Benchmarks.Compilers;
 
 namespace Spof.Benchmarks;
 
-/// <summary>What all rules cost while somebody types, warm, and in a project that none of them is about.</summary>
+/// <summary>
+/// Measures the warm cost of all rules while the user types, and their cost in a project to which no rule applies.
+/// </summary>
 internal sealed class EditorBenchmark(TextWriter output)
 {
     private const int WarmUp = 150;
@@ -17,22 +19,24 @@ internal sealed class EditorBenchmark(TextWriter output)
     /// <param name="calls">Compiler calls of a generated solution, with the package.</param>
     public async Task RunAsync(IReadOnlyList<CompilerCall> calls)
     {
-        await TypeAsync(Load(calls, ".Infrastructure"), "Store.cs", "FromMinutes(");
-        await TypeAsync(Load(calls, ".Api"), "Endpoints.cs", "Clamp(count ?? ");
-        await MissAsync(Load(calls, ".Domain"));
+        await MeasureTypingAsync(Load(calls, ".Infrastructure"), "Store.cs", "FromMinutes(");
+        await MeasureTypingAsync(Load(calls, ".Api"), "Endpoints.cs", "Clamp(count ?? ");
+        await MeasureUnrelatedProjectAsync(Load(calls, ".Domain"));
     }
 
-    private static LoadedCall Load(IEnumerable<CompilerCall> calls, string project) =>
-        LoadedCall.Load(calls.First(c => c.Folder.EndsWith(project, StringComparison.Ordinal)).WithOnly(AnalyzerBenchmark.Ours));
+    private static LoadedCompilerCall Load(IEnumerable<CompilerCall> calls, string project) =>
+        LoadedCompilerCall.Load(
+            calls.First(c => c.Folder.EndsWith(project, StringComparison.Ordinal)).WithOnlyPackage(AnalyzerBenchmark.Ours)
+        );
 
     /// <summary>
-    /// Each run types a digit into one file: the compilation is new, its other files are not. An analyzer that does nothing shows what
-    /// binding the file for any analyzer costs.
+    /// Simulates typing a digit into one file on each run, which creates a new compilation and reuses the other files. An idle
+    /// analyzer shows the baseline cost of binding the file.
     /// </summary>
-    /// <param name="project">Project of the file.</param>
-    /// <param name="name">How the names of the files end that are joined to a long one.</param>
-    /// <param name="typedAfter">Text in front of the digit.</param>
-    private async Task TypeAsync(LoadedCall project, string name, string typedAfter)
+    /// <param name="project">The project of the file.</param>
+    /// <param name="name">The name suffix of the files that are joined into one long file.</param>
+    /// <param name="typedAfter">The text before the digit.</param>
+    private async Task MeasureTypingAsync(LoadedCompilerCall project, string name, string typedAfter)
     {
         var (compilation, file) = WithLongFile(project.Compilation, name);
         var (rules, nothing, compiler) = (
@@ -47,19 +51,19 @@ internal sealed class EditorBenchmark(TextWriter output)
             var digit = (i % 9 + 1).ToString(CultureInfo.InvariantCulture);
             var changed = file.WithChangedText(file.GetText().WithChanges(new TextChange(new TextSpan(at, 0), digit)));
             compiler.Add(
-                await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
+                await MeasureAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
                     Task.FromResult(typed.GetSemanticModel(changed).GetDiagnostics())
                 )
             );
             nothing.Add(
-                await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
-                    AnalyzeAsync(project.With(typed, [new IdleAnalyzer()]), changed)
+                await MeasureAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
+                    AnalyzeAsync(project.AttachAnalyzers(typed, [new IdleAnalyzer()]), changed)
                 )
             );
             CompilationWithAnalyzers? analysis = null;
             rules.Add(
-                await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
-                    AnalyzeAsync(analysis = project.With(typed, project.Analyzers), changed)
+                await MeasureAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
+                    AnalyzeAsync(analysis = project.AttachAnalyzers(typed, project.Analyzers), changed)
                 )
             );
             foreach (var (analyzer, spent) in byAnalyzer)
@@ -69,39 +73,39 @@ internal sealed class EditorBenchmark(TextWriter output)
         }
 
         await output.WriteLineAsync(
-            $"typing into a file of {file.GetText().Lines.Count} lines ({name}): {Show(rules)} with all rules, "
-                + $"{Show(nothing)} with an analyzer that does nothing, {Show(compiler)} for the compiler's own diagnostics"
+            $"typing into a file of {file.GetText().Lines.Count} lines ({name}): {FormatRuns(rules)} with all rules, "
+                + $"{FormatRuns(nothing)} with an analyzer that does nothing, {FormatRuns(compiler)} for the compiler's own diagnostics"
         );
         await output.WriteLineAsync(
             "of it in the analyzers themselves: "
                 + string.Join(
                     ", ",
                     byAnalyzer
-                        .OrderByDescending(a => Median(a.Value))
+                        .OrderByDescending(a => GetMedian(a.Value))
                         .Select(a =>
-                            string.Create(CultureInfo.InvariantCulture, $"{a.Key.GetType().Name} {Median(a.Value):F1} ms")
+                            string.Create(CultureInfo.InvariantCulture, $"{a.Key.GetType().Name} {GetMedian(a.Value):F1} ms")
                         )
                 )
         );
     }
 
-    private async Task MissAsync(LoadedCall project)
+    private async Task MeasureUnrelatedProjectAsync(LoadedCompilerCall project)
     {
         var spent = new List<double>();
         for (var i = 0; i < WarmUp + Runs; i++)
         {
-            // A new compilation, as after a change, with nothing known about it.
+            // Use a new compilation without cached state, as after an edit.
             var again = project.Compilation.WithAssemblyName(
                 project.Compilation.AssemblyName + i.ToString(CultureInfo.InvariantCulture)
             );
-            var result = await project.With(again, project.Analyzers).GetAnalysisResultAsync(default);
+            var result = await project.AttachAnalyzers(again, project.Analyzers).GetAnalysisResultAsync(default);
             spent.Add(result.AnalyzerTelemetryInfo.Values.Sum(t => t.ExecutionTime.TotalMilliseconds));
         }
 
         await output.WriteLineAsync(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"a project of {project.Compilation.SyntaxTrees.Length} files that no rule is about: {Median(spent):F2} ms for all rules"
+                $"a project of {project.Compilation.SyntaxTrees.Length} files that no rule is about: {GetMedian(spent):F2} ms for all rules"
             )
         );
     }
@@ -116,7 +120,7 @@ internal sealed class EditorBenchmark(TextWriter output)
         );
     }
 
-    /// <summary>Joins several files to one, as long as real ones get.</summary>
+    /// <summary>Joins several files into one that is as long as large real files.</summary>
     private static (Compilation Compilation, SyntaxTree File) WithLongFile(Compilation compilation, string name)
     {
         var (joined, lines) = (new List<SyntaxTree>(), new List<string>());
@@ -137,21 +141,21 @@ internal sealed class EditorBenchmark(TextWriter output)
         return (compilation.RemoveSyntaxTrees(joined).AddSyntaxTrees(file), file);
     }
 
-    /// <summary>Milliseconds on the clock, and of CPU: what else runs on the machine disturbs the second less.</summary>
-    private static async Task<(double Wall, double Cpu)> TimeAsync(Compilation compilation, Func<Compilation, Task> run)
+    /// <summary>Returns the wall-clock and CPU milliseconds. Background load affects the CPU time less.</summary>
+    private static async Task<(double Wall, double Cpu)> MeasureAsync(Compilation compilation, Func<Compilation, Task> run)
     {
         var (clock, cpu) = (Stopwatch.StartNew(), Environment.CpuUsage.TotalTime);
         await run(compilation);
         return (clock.Elapsed.TotalMilliseconds, (Environment.CpuUsage.TotalTime - cpu).TotalMilliseconds);
     }
 
-    private static string Show(IReadOnlyCollection<(double Wall, double Cpu)> runs) =>
+    private static string FormatRuns(IReadOnlyCollection<(double Wall, double Cpu)> runs) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Median(runs.Select(r => r.Wall)):F1} ms ({Median(runs.Select(r => r.Cpu)):F1} CPU ms)"
+            $"{GetMedian(runs.Select(r => r.Wall)):F1} ms ({GetMedian(runs.Select(r => r.Cpu)):F1} CPU ms)"
         );
 
-    private static double Median(IEnumerable<double> values)
+    private static double GetMedian(IEnumerable<double> values)
     {
         var sorted = values.Skip(WarmUp).Order().ToArray();
         return sorted[sorted.Length / 2];

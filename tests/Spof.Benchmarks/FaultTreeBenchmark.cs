@@ -4,12 +4,12 @@ using Spof.Benchmarks.Measurement;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// CPU seconds of <c>spof faulttree</c> on published fault trees, start-up included, beside the cheapest algorithm of the reference
-/// solver in the same run. A model is an <c>.xml</c> file, together with <c>NAME-basic-events.xml</c> where there is one.
+/// Compares the CPU seconds of <c>spof faulttree</c> on published fault trees, including startup, with the fastest algorithm of
+/// the reference solver in the same run. A model is an <c>.xml</c> file, plus <c>NAME-basic-events.xml</c> if it exists.
 /// </summary>
-/// <param name="tool">Path of <c>spof.dll</c>.</param>
-/// <param name="scram">The reference solver; null to measure without.</param>
-/// <param name="output">Where the table goes.</param>
+/// <param name="tool">The path of <c>spof.dll</c>.</param>
+/// <param name="scram">The reference solver, or null to skip it.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter output)
 {
     private const string EventsSuffix = "-basic-events.xml";
@@ -44,7 +44,7 @@ internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter 
             foreach (var (_, ours, reference) in Questions)
             {
                 await WriteAsync(
-                    await BestAsync(
+                    await FindFastestAsync(
                         "dotnet",
                         [
                             [tool, "faulttree", .. files, "--limit", "0", .. ours],
@@ -55,10 +55,10 @@ internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter 
                 );
                 if (scram is not null)
                 {
-                    // The report of all sets can be larger than a disk; it goes where nothing is kept.
+                    // Discard the report, because a list of all cut sets can be larger than the disk.
                     var algorithms = ours.Contains("--no-cut-sets") ? ["--bdd"] : Algorithms;
                     await WriteAsync(
-                        await BestAsync(
+                        await FindFastestAsync(
                             scram,
                             [.. algorithms.Select(a => (string[])[a, .. reference, .. files, "-o", "/dev/null"])],
                             folder,
@@ -79,8 +79,8 @@ internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter 
                 : " no answer |"
         );
 
-    /// <summary>The cheapest way and run; null when none answers in time.</summary>
-    private static async Task<(double Cpu, string? Algorithm)?> BestAsync(
+    /// <summary>Returns the fastest algorithm and run, or null if none finishes in time.</summary>
+    private static async Task<(double Cpu, string? Algorithm)?> FindFastestAsync(
         string program,
         string[][] ways,
         string folder,

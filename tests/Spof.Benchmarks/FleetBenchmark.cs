@@ -4,12 +4,15 @@ using Spof.Benchmarks.Measurement;
 
 namespace Spof.Benchmarks;
 
-/// <summary>What it costs to scan and merge a generated company, how that grows, and what one changed repository costs beside all.</summary>
-/// <param name="tool">The executable of spof.</param>
-/// <param name="output">Where the table goes.</param>
+/// <summary>
+/// Measures the cost of scanning and merging the repositories of a generated company, how it scales, and the cost of one changed
+/// repository compared with all.
+/// </summary>
+/// <param name="tool">The spof executable.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class FleetBenchmark(string tool, TextWriter output)
 {
-    /// <summary>Repositories that are changed in turn, spread evenly; the first is one that all need.</summary>
+    /// <summary>The number of repositories that are changed in turn, spread evenly. All others depend on the first.</summary>
     private const int Changes = 11;
 
     public async Task RunAsync(string folder, int repositories)
@@ -25,10 +28,10 @@ internal sealed class FleetBenchmark(string tool, TextWriter output)
         await RowAsync($"merge of all, result of {new FileInfo(Path.Join(folder, "org.json")).Length / 1_000_000} MB", whole);
         await RowAsync("merge of half", await MergeAsync(names[..(names.Length / 2)]));
         await RowAsync("merge of a quarter", await MergeAsync(names[..(names.Length / 4)]));
-        var changes = new List<Measured>();
+        var changes = new List<ProcessMeasurement>();
         for (var i = 0; i < Changes; i++)
         {
-            changes.Add(await MergeAsync(names, "--changed", FragmentOf(names[i * (names.Length - 1) / (Changes - 1)])));
+            changes.Add(await MergeAsync(names, "--changed", GetFragmentPath(names[i * (names.Length - 1) / (Changes - 1)])));
         }
 
         changes.Sort((a, b) => a.CpuSeconds.CompareTo(b.CpuSeconds));
@@ -36,14 +39,14 @@ internal sealed class FleetBenchmark(string tool, TextWriter output)
         await RowAsync("one changed, the second dearest", changes[^2]);
         await RowAsync("one changed, the dearest", changes[^1]);
 
-        Task<Measured> MergeAsync(string[] merged, params string[] options) =>
+        Task<ProcessMeasurement> MergeAsync(string[] merged, params string[] options) =>
             ChildProcess.RunAsync(
                 tool,
-                ["merge", .. merged.Select(FragmentOf), .. options, "--fail-on", "none", "-o", "org.json"],
+                ["merge", .. merged.Select(GetFragmentPath), .. options, "--fail-on", "none", "-o", "org.json"],
                 folder
             );
 
-        Task RowAsync(string work, Measured run) =>
+        Task RowAsync(string work, ProcessMeasurement run) =>
             output.WriteLineAsync(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -52,5 +55,5 @@ internal sealed class FleetBenchmark(string tool, TextWriter output)
             );
     }
 
-    private static string FragmentOf(string name) => Path.Join("work", name, "fragment.spof.gz");
+    private static string GetFragmentPath(string name) => Path.Join("work", name, "fragment.spof.gz");
 }

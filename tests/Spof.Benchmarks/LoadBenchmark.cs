@@ -5,12 +5,12 @@ using Spof.Benchmarks.Measurement;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// What a scan costs beside a full build and beside <c>MSBuildWorkspace</c>, on the same generated solution, in CPU seconds. Ratios
-/// are what counts: they hold on other machines.
+/// Compares the CPU seconds of a scan, a full build and <c>MSBuildWorkspace</c> on the same generated solution. Use the ratios,
+/// which also apply to other machines.
 /// </summary>
 internal sealed class LoadBenchmark(string tool, TextWriter output)
 {
-    private readonly List<(string What, Measured Cost, Measured Reference)> _rows = [];
+    private readonly List<(string What, ProcessMeasurement Cost, ProcessMeasurement Reference)> _rows = [];
 
     public async Task RunAsync(string folder, int projects, int files, int migrations, int repetitions)
     {
@@ -18,7 +18,7 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         await output.WriteLineAsync($"{solution.Projects} projects, {solution.Files} files, {solution.Lines} lines");
         await RunAsync("dotnet", ["restore", solution.SolutionFile, "-p:NuGetAudit=false"], 1, folder);
 
-        // One node: what further ones use is not told to the process that started them.
+        // Use one MSBuild node, because the CPU time of other nodes is not reported to the parent process.
         var build = await RunAsync(
             "dotnet",
             [
@@ -48,14 +48,14 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         await RunAsync("dotnet", scanning, 1, folder, cache);
         var again = await RunAsync("dotnet", scanning, repetitions, folder, cache);
         cacheFolder.Delete(recursive: true);
-        Add("dotnet build --no-incremental", build, build);
-        Add("MSBuildWorkspace, all compilations", workspace, build);
-        Add("spof scan", scan, build);
-        Add("spof scan, against MSBuildWorkspace", scan, workspace);
-        Add("loading alone", load, build);
-        Add("loading alone, against the parser alone", load, parser);
-        Add("spof scan --exact", exact, build);
-        Add("spof scan, nothing changed", again, build);
+        AddRow("dotnet build --no-incremental", build, build);
+        AddRow("MSBuildWorkspace, all compilations", workspace, build);
+        AddRow("spof scan", scan, build);
+        AddRow("spof scan, against MSBuildWorkspace", scan, workspace);
+        AddRow("loading alone", load, build);
+        AddRow("loading alone, against the parser alone", load, parser);
+        AddRow("spof scan --exact", exact, build);
+        AddRow("spof scan, nothing changed", again, build);
         await WriteAsync();
         await output.WriteLineAsync(
             string.Create(
@@ -65,7 +65,7 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         );
     }
 
-    private void Add(string what, Measured cost, Measured reference) => _rows.Add((what, cost, reference));
+    private void AddRow(string what, ProcessMeasurement cost, ProcessMeasurement reference) => _rows.Add((what, cost, reference));
 
     private async Task WriteAsync()
     {
@@ -82,8 +82,8 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         }
     }
 
-    /// <summary>The cheapest of several runs: what disturbs a run only ever makes it dearer.</summary>
-    private static async Task<Measured> RunAsync(
+    /// <summary>Returns the fastest of several runs, because interference can only slow a run down.</summary>
+    private static async Task<ProcessMeasurement> RunAsync(
         string program,
         IReadOnlyList<string> arguments,
         int repetitions,
@@ -91,7 +91,7 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         IReadOnlyDictionary<string, string?>? environment = null
     )
     {
-        Measured? best = null;
+        ProcessMeasurement? best = null;
         for (var i = 0; i < repetitions; i++)
         {
             var run = await ChildProcess.RunAsync(program, arguments, folder, environment);

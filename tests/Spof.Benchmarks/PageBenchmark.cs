@@ -6,11 +6,14 @@ using Spof.Benchmarks.Measurement;
 
 namespace Spof.Benchmarks;
 
-/// <summary>What the page of a large system costs to write, to open and to click, beside Cytoscape with the same graph in the same browser.</summary>
-/// <param name="tool">The executable of spof.</param>
-/// <param name="browserPath">That of Chromium.</param>
-/// <param name="cytoscape">The file <c>cytoscape.min.js</c>.</param>
-/// <param name="output">Where the table goes.</param>
+/// <summary>
+/// Measures the cost of writing, opening and clicking the HTML report of a large system, compared with Cytoscape on the same
+/// graph in the same browser.
+/// </summary>
+/// <param name="tool">The spof executable.</param>
+/// <param name="browserPath">The Chromium executable.</param>
+/// <param name="cytoscape">The path of <c>cytoscape.min.js</c>.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class PageBenchmark(string tool, string browserPath, string cytoscape, TextWriter output)
 {
     private const string Graph = """
@@ -22,7 +25,10 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
         }
         """;
 
-    /// <summary>Each gives the number of its frames. Ours are losses of different parts, followed, drawn and laid out.</summary>
+    /// <summary>
+    /// Each script returns its number of frames. A frame of the report simulates, draws and lays out the failure of a different
+    /// component.
+    /// </summary>
     private const string OurFrames = """
         async graph => {
           const parts = JSON.parse(graph).filter((element, i) => element.data.id && i % 100 === 0);
@@ -81,10 +87,10 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
         );
         var (page, paint) = await OpenAsync(browser, ours, repetitions);
         var graph = await page.EvaluateFunctionAsync<string>(Graph);
-        var frame = await FrameAsync(page, OurFrames, graph);
+        var frame = await MeasureFrameAsync(page, OurFrames, graph);
         var script = await page.EvaluateExpressionAsync<double>("scriptTime");
 
-        // Its cheapest layout, which shows nothing of the structure.
+        // Use the cheapest Cytoscape layout, which does not show the graph's structure.
         await File.WriteAllTextAsync(
             theirs,
             $$"""
@@ -97,7 +103,7 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
             """
         );
         var (theirPage, theirPaint) = await OpenAsync(browser, theirs, repetitions);
-        var theirFrame = await FrameAsync(theirPage, TheirFrames, "");
+        var theirFrame = await MeasureFrameAsync(theirPage, TheirFrames, "");
         await output.WriteLineAsync(
             string.Create(
                 CultureInfo.InvariantCulture,
@@ -115,7 +121,7 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
         );
     }
 
-    private static double ThreadTime(JsonElement answer) =>
+    private static double GetThreadTime(JsonElement answer) =>
         1000
         * answer
             .GetProperty("metrics")
@@ -124,28 +130,29 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
             .GetProperty("value")
             .GetDouble();
 
-    private static async Task<double> ThreadTimeAsync(IPage page) =>
-        ThreadTime((await page.Client.SendAsync("Performance.getMetrics"))!.Value);
+    private static async Task<double> GetThreadTimeAsync(IPage page) =>
+        GetThreadTime((await page.Client.SendAsync("Performance.getMetrics"))!.Value);
 
-    private static async Task<double> FrameAsync(IPage page, string frames, string graph)
+    private static async Task<double> MeasureFrameAsync(IPage page, string frames, string graph)
     {
-        var start = await ThreadTimeAsync(page);
+        var start = await GetThreadTimeAsync(page);
         var count = await page.EvaluateFunctionAsync<int>(frames, graph);
-        return (await ThreadTimeAsync(page) - start) / count;
+        return (await GetThreadTimeAsync(page) - start) / count;
     }
 
     private static async Task<(IPage Page, double FirstView)> OpenAsync(IBrowser browser, string file, int repetitions)
     {
         var (page, start, best) = (await browser.NewPageAsync(), 0.0, double.MaxValue);
 
-        // The browser tells its figures at each time stamp. A page before it has started the process that draws files.
+        // The browser reports its metrics at each time stamp. A blank page is loaded first to start the renderer process for
+        // files.
         page.Client.MessageReceived += (_, message) =>
-            best = message.MessageID == "Performance.metrics" ? Math.Min(best, ThreadTime(message.MessageData) - start) : best;
+            best = message.MessageID == "Performance.metrics" ? Math.Min(best, GetThreadTime(message.MessageData) - start) : best;
         await File.WriteAllTextAsync(file + ".before.html", "<p>before");
         for (var i = 0; i < repetitions; i++)
         {
             await page.GoToAsync(new Uri(file + ".before.html").AbsoluteUri);
-            start = await ThreadTimeAsync(page);
+            start = await GetThreadTimeAsync(page);
             await page.GoToAsync(new Uri(file).AbsoluteUri, timeout: 120_000);
             await page.WaitForSelectorAsync("body[data-ready]", new() { Timeout = 120_000 });
         }

@@ -80,7 +80,9 @@ var log = new Argument<FileInfo>("log")
     Description = "Binary log of a build with the package, as 'analyzers --folder' leaves one.",
 };
 var editor = new Command("editor", "Cost of the rules while somebody types.") { log };
-editor.SetAction((parsed, _) => new EditorBenchmark(Console.Out).RunAsync(BuildLog.Calls(parsed.GetValue(log)!.FullName)));
+editor.SetAction(
+    (parsed, _) => new EditorBenchmark(Console.Out).RunAsync(BuildLog.ReadCompilerCalls(parsed.GetValue(log)!.FullName))
+);
 
 var into = new Argument<DirectoryInfo>("folder");
 var generate = new Command("generate", "Only writes the solution, to look at it or to profile on it.")

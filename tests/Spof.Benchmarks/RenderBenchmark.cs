@@ -3,11 +3,14 @@ using Spof.Benchmarks.Measurement;
 
 namespace Spof.Benchmarks;
 
-/// <summary>What rendering and judging cost beside the rendering of the real tools alone, and how that grows with the objects of a chart.</summary>
-/// <param name="tool">The executable of spof.</param>
-/// <param name="renderers">Folder with <c>helm</c> and <c>kustomize</c>.</param>
-/// <param name="repetitions">Runs of each command; the cheapest counts.</param>
-/// <param name="output">Where the table goes.</param>
+/// <summary>
+/// Compares rendering plus analysis with rendering by the real tools alone, and measures how the cost scales with the objects of
+/// a chart.
+/// </summary>
+/// <param name="tool">The spof executable.</param>
+/// <param name="renderers">The folder with <c>helm</c> and <c>kustomize</c>.</param>
+/// <param name="repetitions">The number of runs of each command. The fastest counts.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class RenderBenchmark(string tool, string renderers, int repetitions, TextWriter output)
 {
     private const int Units = 30;
@@ -24,7 +27,7 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
         {
             await ChildProcess.RunAsync(_helm, ["create", name], Directory.CreateDirectory(charts).FullName);
             Write(charts, $"{name}/values-prod.yaml", "replicaCount: 2\ningress: { enabled: true }");
-            Write(overlays, $"{name}/base/all.yaml", Service(name));
+            Write(overlays, $"{name}/base/all.yaml", CreateService(name));
             Write(
                 overlays,
                 $"{name}/base/kustomization.yaml",
@@ -58,7 +61,11 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
         {
             var large = Path.Join(folder, "large");
             Write(large, "Chart.yaml", "apiVersion: v2\nname: large\nversion: 1.0.0");
-            Write(large, "templates/all.yaml", $"{{{{ range until {objects / 2} }}}}\n---\n{Service("s{{ . }}")}\n{{{{ end }}}}");
+            Write(
+                large,
+                "templates/all.yaml",
+                $"{{{{ range until {objects / 2} }}}}\n---\n{CreateService("s{{ . }}")}\n{{{{ end }}}}"
+            );
             await CompareAsync(
                 $"one chart, {objects} objects",
                 large,
@@ -70,7 +77,7 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
         }
     }
 
-    private static string Service(string name) =>
+    private static string CreateService(string name) =>
         $$"""
             apiVersion: apps/v1
             kind: Deployment
@@ -96,10 +103,10 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
 
     private async Task CompareAsync(string input, string folder, string renderer, IEnumerable<string[]> commands)
     {
-        var (ours, real) = (await CheapestAsync(tool, ["scan", "--no-cache", "--fail-on", "none"], folder), 0.0);
+        var (ours, real) = (await MeasureFastestAsync(tool, ["scan", "--no-cache", "--fail-on", "none"], folder), 0.0);
         foreach (var arguments in commands)
         {
-            real += await CheapestAsync(renderer, arguments, folder);
+            real += await MeasureFastestAsync(renderer, arguments, folder);
         }
 
         await output.WriteLineAsync(
@@ -107,7 +114,7 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
         );
     }
 
-    private async Task<double> CheapestAsync(string program, string[] arguments, string folder)
+    private async Task<double> MeasureFastestAsync(string program, string[] arguments, string folder)
     {
         var cheapest = double.MaxValue;
         for (var i = 0; i < repetitions; i++)

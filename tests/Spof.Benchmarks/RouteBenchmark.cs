@@ -5,12 +5,12 @@ using Spof.Benchmarks.Measurement;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// What it costs to tell which route needs what: a whole cold scan beside one of the same build that knows no routes.
-/// Both run at the same time: on a shared machine, two scans in turns differ by more than the walk costs.
+/// Measures the cost of per-route analysis by comparing a cold scan with and without it. Both scans run at the same time, because
+/// on a shared machine consecutive scans differ by more than the analysis costs.
 /// </summary>
-/// <param name="tool">The executable of spof.</param>
-/// <param name="repetitions">Runs of each; the cheapest counts.</param>
-/// <param name="output">Where the table goes.</param>
+/// <param name="tool">The spof executable.</param>
+/// <param name="repetitions">The number of runs of each scan. The fastest counts.</param>
+/// <param name="output">Receives the result table.</param>
 internal sealed class RouteBenchmark(string tool, int repetitions, TextWriter output)
 {
     public async Task RunAsync(string folder, int projects, int files, IEnumerable<DirectoryInfo> solutions)
@@ -34,7 +34,7 @@ internal sealed class RouteBenchmark(string tool, int repetitions, TextWriter ou
         foreach (var routes in new[] { 1_000, 2_000 })
         {
             var place = Path.Join(folder, $"calling-{routes}");
-            CallingRoutes.Write(place, routes);
+            RouteCallGenerator.Write(place, routes);
             await CompareAsync(
                 string.Create(CultureInfo.InvariantCulture, $"generated, {routes:N0} routes in one file that call as many"),
                 place,

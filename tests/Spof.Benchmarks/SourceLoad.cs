@@ -6,26 +6,31 @@ using SpofAnalyzers.Code;
 
 namespace Spof.Benchmarks;
 
-/// <summary>Only the loading of a scan: projects, references, parsed files, and the words of each file by which facts are looked for.</summary>
+/// <summary>
+/// Runs only the loading phase of a scan: projects, references, syntax trees, and the index of words that selects the files to
+/// analyze.
+/// </summary>
 internal static class SourceLoad
 {
-    /// <returns>Files and lines that were parsed.</returns>
+    /// <returns>The numbers of parsed files and lines.</returns>
     public static async Task<(int Files, long Lines)> OpenAsync(string folder, CancellationToken cancellation)
     {
-        var reading = new CodeReading(
+        var reading = new CodeAnalysisRun(
             new ScanRoot(folder, null),
             new CodeReaderOptions { RootPath = folder },
             null,
             cancellation
         );
         await reading.LoadAsync();
-        var trees = reading.Readings.Values.SelectMany(r => r.Sources.Written).Distinct().ToArray();
-        Parallel.ForEach(trees, tree => TreeSummary.SummaryOfFile(tree, cancellation));
+        var trees = reading.LoadedProjects.Values.SelectMany(r => r.Sources.HandwrittenTrees).Distinct().ToArray();
+        Parallel.ForEach(trees, tree => FileWordFilter.Get(tree, cancellation));
         return (trees.Length, trees.Sum(t => (long)t.GetText(cancellation).Lines.Count));
     }
 
-    /// <summary>The parser alone on the sources of a generated solution; trees are kept, as a compilation keeps them.</summary>
-    /// <returns>Number of files.</returns>
+    /// <summary>
+    /// Runs only the parser on the sources of a generated solution. The trees stay in memory, as in a compilation.
+    /// </summary>
+    /// <returns>The number of files.</returns>
     public static int Parse(string folder)
     {
         var options = new CSharpParseOptions(documentationMode: DocumentationMode.None);

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.MSBuild;
 
 namespace Spof.Benchmarks;
 
-/// <summary>The reference: Roslyn's own way to open a solution.</summary>
+/// <summary>Opens a solution with Roslyn's workspace, as the benchmark's baseline.</summary>
 internal static class WorkspaceLoad
 {
     /// <returns>Number of compilations.</returns>

@@ -34,10 +34,10 @@ public sealed class BudgetTests
     public async Task Generic_recursion_is_unknown_in_its_program_only()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", Web)
-            .With("A/Program.cs", Start + GenericRecursion)
-            .With("B/B.csproj", Web)
-            .With("B/Program.cs", Start + PlainRecursion);
+            .AddFile("A/A.csproj", Web)
+            .AddFile("A/Program.cs", Start + GenericRecursion)
+            .AddFile("B/B.csproj", Web)
+            .AddFile("B/Program.cs", Start + PlainRecursion);
 
         var model = await repository.ReadAsync(cancellationToken: Cancellation);
 
@@ -50,11 +50,11 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public async Task A_result_that_was_cut_short_is_not_cached()
+    public async Task A_truncated_result_is_not_cached()
     {
         var chain = string.Concat(Enumerable.Range(0, 3000).Select(index => $"static int M{index}() => M{index + 1}();"));
         var tree = $"static class Tree {{ public static int Count<T>(int n) => M0(); {chain} static int M3000() => 0; }}";
-        using var repository = new Repository().With("A/A.csproj", Web).With("A/Program.cs", Start + tree);
+        using var repository = new Repository().AddFile("A/A.csproj", Web).AddFile("A/Program.cs", Start + tree);
         var cache = Directory.CreateTempSubdirectory("spof-test-");
 
         var model = await repository.ReadAsync(
@@ -78,9 +78,9 @@ public sealed class BudgetTests
         foreach (var (count, expected) in new[] { (40, Array.Empty<string>()), (150, [file]) })
         {
             using var repository = new Repository()
-                .With("A.csproj", Web)
-                .With("Program.cs", Start + PlainRecursion)
-                .With(file, start + string.Concat(Enumerable.Repeat(link, count)) + end);
+                .AddFile("A.csproj", Web)
+                .AddFile("Program.cs", Start + PlainRecursion)
+                .AddFile(file, start + string.Concat(Enumerable.Repeat(link, count)) + end);
 
             var model = await repository.ReadAsync(budget: new(0.01), cancellationToken: Cancellation);
 
@@ -90,9 +90,9 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void Work_has_more_stack_than_a_default_thread()
+    public void The_analysis_has_a_larger_stack_than_a_default_thread()
     {
-        // 32 MB. The descent stops by itself where the stack is smaller.
+        // This uses 32 MB. The recursion stops early if the stack is smaller.
         const int Levels = 2048;
 
         Assert.Equal(Levels, new ScanBudget().Run("testing", () => Descend(Levels)));
@@ -108,7 +108,11 @@ public sealed class BudgetTests
     [Theory]
     [InlineData(25, 0, "CPU time")]
     [InlineData(0, 1000, "memory")]
-    public void A_unit_that_uses_more_than_is_left_is_a_gap_even_if_it_ignores_its_token(int seconds, int megabytes, string limit)
+    public void A_work_item_that_exceeds_the_remaining_budget_is_a_gap_even_if_it_ignores_cancellation(
+        int seconds,
+        int megabytes,
+        string limit
+    )
     {
         var process = new FakeProcess();
         var budget = new ScanBudget(1, process);
@@ -119,7 +123,7 @@ public sealed class BudgetTests
             "binding",
             _ =>
             {
-                process.Use(seconds, megabytes);
+                process.ConsumeResources(seconds, megabytes);
                 released.Task.Wait(Cancellation);
             },
             Cancellation
@@ -139,7 +143,7 @@ public sealed class BudgetTests
     [InlineData(1, 10, 90, 1200)]
     [InlineData(10, 0, 150, 7000)]
     [InlineData(double.PositiveInfinity, 0, 100_000, 100_000)]
-    public void A_unit_within_its_share_continues(double factor, int inputMegabytes, int seconds, int megabytes)
+    public void A_work_item_within_its_budget_continues(double factor, int inputMegabytes, int seconds, int megabytes)
     {
         var process = new FakeProcess();
         var budget = new ScanBudget(factor, process);
@@ -150,7 +154,7 @@ public sealed class BudgetTests
             "binding",
             _ =>
             {
-                process.Use(seconds, megabytes);
+                process.ConsumeResources(seconds, megabytes);
                 process.WaitForCheck();
             },
             Cancellation
@@ -169,17 +173,17 @@ public sealed class BudgetTests
         var budget = new ScanBudget(1, process);
         budget.AddInput("input", (long)Megabyte);
         budget.AddInput("input", (long)Megabyte);
-        using var outer = budget.Monitor("scanning");
-        using var inner = budget.Monitor("linking");
+        using var outer = budget.StartMonitoring("scanning");
+        using var inner = budget.StartMonitoring("linking");
 
-        process.Use(seconds, megabytes);
+        process.ConsumeResources(seconds, megabytes);
 
         var message = await process.Terminated.Task.WaitAsync(Cancellation);
         Assert.StartsWith($"The scan exceeded its limit of {limit} while linking.", message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_stopped_unit_that_keeps_running_ends_the_process_and_is_named()
+    public async Task A_canceled_work_item_that_keeps_running_ends_the_process_and_is_named()
     {
         var process = new FakeProcess();
         var budget = new ScanBudget(1, process);
@@ -188,14 +192,14 @@ public sealed class BudgetTests
             "binding",
             _ =>
             {
-                process.Use(25, 0);
+                process.ConsumeResources(25, 0);
                 process.Terminated.Task.Wait(Cancellation);
             },
             Cancellation
         );
-        using var later = budget.Monitor("linking");
+        using var later = budget.StartMonitoring("linking");
 
-        process.Use(25, 0);
+        process.ConsumeResources(25, 0);
 
         Assert.Contains(
             "while binding (A/A.csproj)",
@@ -205,10 +209,10 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void A_scan_does_not_pay_for_the_CPU_time_of_earlier_scans()
+    public void The_CPU_time_of_earlier_scans_does_not_count_against_a_scan()
     {
         var process = new FakeProcess();
-        process.Use(10_000, 0);
+        process.ConsumeResources(10_000, 0);
 
         Assert.Null(new ScanBudget(1, process).RunUnit(Project, "binding", _ => process.WaitForCheck(), Cancellation));
         Assert.False(process.Terminated.Task.IsCompleted);
@@ -217,12 +221,12 @@ public sealed class BudgetTests
     private sealed class FakeProcess : IMonitoredProcess
     {
         private readonly Lock _lock = new();
-        private ResourceUse _use;
+        private ResourceUsage _use;
         private int _samples;
 
         public TaskCompletionSource<string> Terminated { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public void Use(double seconds, double megabytes)
+        public void ConsumeResources(double seconds, double megabytes)
         {
             lock (_lock)
             {
@@ -237,7 +241,7 @@ public sealed class BudgetTests
             SpinWait.SpinUntil(() => Volatile.Read(ref _samples) >= wanted || Terminated.Task.IsCompleted);
         }
 
-        public ResourceUse Measure()
+        public ResourceUsage Measure()
         {
             lock (_lock)
             {

@@ -6,7 +6,7 @@ using Spof.Model.Json;
 
 namespace Spof.Code.Tests;
 
-/// <summary>A result is used again as long as nothing that it was read from has changed, and never after.</summary>
+/// <summary>Tests that a cached result is reused only while none of its inputs has changed.</summary>
 public sealed class CacheTests
 {
     private const string Project = """
@@ -15,7 +15,7 @@ public sealed class CacheTests
         </Project>
         """;
 
-    private static string Program(string host) =>
+    private static string CreateProgram(string host) =>
         $$"""
             using System.Net.Http;
 
@@ -25,49 +25,49 @@ public sealed class CacheTests
             app.Run();
             """;
 
-    private static Repository Shop() =>
+    private static Repository CreateShop() =>
         new Repository()
-            .With("Shop/Shop.csproj", Project)
-            .With("Shop/Program.cs", Program("api.stripe.com"))
-            .With("Shop/appsettings.json", """{ "Orders": { "Host": "orders", "Mode": "fast" } }""");
+            .AddFile("Shop/Shop.csproj", Project)
+            .AddFile("Shop/Program.cs", CreateProgram("api.stripe.com"))
+            .AddFile("Shop/appsettings.json", """{ "Orders": { "Host": "orders", "Mode": "fast" } }""");
 
-    private static string CacheOf(Repository repository) => Path.Combine(repository.Root, "..", "cache");
+    private static string GetCacheFolder(Repository repository) => Path.Combine(repository.Root, "..", "cache");
 
-    private static string[] Entries(Repository repository) =>
-        Directory.Exists(CacheOf(repository)) ? Directory.GetFiles(CacheOf(repository)) : [];
+    private static string[] GetCacheEntries(Repository repository) =>
+        Directory.Exists(GetCacheFolder(repository)) ? Directory.GetFiles(GetCacheFolder(repository)) : [];
 
-    private static string Json(CodeModel model) => Encoding.UTF8.GetString(CodeModelJson.ToBytes(model));
+    private static string Serialize(CodeModel model) => Encoding.UTF8.GetString(CodeModelJson.ToBytes(model));
 
-    private static Task<CodeModel> ReadAsync(Repository repository) => repository.ReadAsync(cache: CacheOf(repository));
+    private static Task<CodeModel> ReadAsync(Repository repository) => repository.ReadAsync(cache: GetCacheFolder(repository));
 
-    /// <summary>Puts a mark into the kept result, so that a test sees whether it was used.</summary>
-    private static void Mark(Repository repository)
+    /// <summary>Adds a marker to the cached result, so that a test can detect whether it was used.</summary>
+    private static void MarkCachedResult(Repository repository)
     {
-        var entry = Assert.Single(Entries(repository));
-        using var kept = new StreamReader(CacheEntry.Open(entry, KeyOf(entry))!);
+        var entry = Assert.Single(GetCacheEntries(repository));
+        using var kept = new StreamReader(CacheEntry.Open(entry, GetKey(entry))!);
         CacheEntry.Write(
             entry,
-            KeyOf(entry),
+            GetKey(entry),
             Encoding.UTF8.GetBytes(kept.ReadToEnd().Replace("api.stripe.com", "marked.example", StringComparison.Ordinal))
         );
     }
 
-    private static string KeyOf(string entry) => Path.GetFileNameWithoutExtension(entry);
+    private static string GetKey(string entry) => Path.GetFileNameWithoutExtension(entry);
 
-    private static string HostOf(CodeModel model) => model.Projects[0].Dependencies[0].Address.Endpoints[0].Host;
+    private static string GetHost(CodeModel model) => model.Projects[0].Dependencies[0].Address.Endpoints[0].Host;
 
     [Fact]
-    public async Task The_second_reading_of_the_same_inputs_comes_from_the_cache_and_is_equal()
+    public async Task A_second_scan_of_the_same_inputs_returns_an_equal_cached_result()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
 
         var first = await ReadAsync(repository);
         var second = await ReadAsync(repository);
-        Mark(repository);
+        MarkCachedResult(repository);
         var third = await ReadAsync(repository);
 
-        Assert.Equal(Json(first), Json(second));
-        Assert.Equal("marked.example", HostOf(third));
+        Assert.Equal(Serialize(first), Serialize(second));
+        Assert.Equal("marked.example", GetHost(third));
     }
 
     [Theory]
@@ -80,16 +80,16 @@ public sealed class CacheTests
     )]
     [InlineData("Desk/Desk.csproj", "</TargetFramework>", "</TargetFramework><DefineConstants>AUDIT</DefineConstants>", 1)]
     [InlineData("Shop/appsettings.json", "fast", "slow", 0)]
-    public async Task A_change_walks_only_the_programs_that_it_is_part_of_and_gives_what_a_first_reading_would(
+    public async Task A_change_reanalyzes_only_the_affected_programs_and_matches_a_fresh_scan(
         string file,
         string old,
         string now,
         int walked
     )
     {
-        using var repository = Shop()
-            .With("Rates/Rates.csproj", Project.Replace("Sdk.Web", "Sdk", StringComparison.Ordinal))
-            .With(
+        using var repository = CreateShop()
+            .AddFile("Rates/Rates.csproj", Project.Replace("Sdk.Web", "Sdk", StringComparison.Ordinal))
+            .AddFile(
                 "Rates/Rates.cs",
                 """
                 using System.Net.Http;
@@ -102,7 +102,7 @@ public sealed class CacheTests
                 }
                 """
             )
-            .With(
+            .AddFile(
                 "Desk/Desk.csproj",
                 Project.Replace(
                     "</Project>",
@@ -110,7 +110,7 @@ public sealed class CacheTests
                     StringComparison.Ordinal
                 )
             )
-            .With(
+            .AddFile(
                 "Desk/Program.cs",
                 """
                 var app = WebApplication.CreateBuilder(args).Build();
@@ -122,29 +122,29 @@ public sealed class CacheTests
                 """
             );
         var before = await ReadAsync(repository);
-        var kept = Directory.GetFiles(Path.Join(CacheOf(repository), ProgramWorkCache.Folder));
+        var kept = Directory.GetFiles(Path.Join(GetCacheFolder(repository), EntryPointAnalysisCache.SubfolderName));
         var yesterday = DateTime.UtcNow.Date.AddDays(-1);
         Array.ForEach(kept, entry => File.SetLastWriteTimeUtc(entry, yesterday));
 
         var after = await ReadAsync(
-            repository.With(file, File.ReadAllText(repository[file]).Replace(old, now, StringComparison.Ordinal))
+            repository.AddFile(file, File.ReadAllText(repository[file]).Replace(old, now, StringComparison.Ordinal))
         );
 
         Assert.Equal((2, walked), (kept.Length, kept.Count(entry => File.GetLastWriteTimeUtc(entry) != yesterday)));
-        Assert.Equal(Json(await repository.ReadAsync()), Json(after));
-        Assert.Equal(walked == 0, Json(before) == Json(after));
+        Assert.Equal(Serialize(await repository.ReadAsync()), Serialize(after));
+        Assert.Equal(walked == 0, Serialize(before) == Serialize(after));
     }
 
     [Fact]
-    public async Task Values_of_configuration_are_not_kept_but_read_again()
+    public async Task Configuration_values_are_read_again_and_not_cached()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
 
         await ReadAsync(repository);
         var second = await ReadAsync(repository);
 
-        Assert.DoesNotContain("fast", File.ReadAllText(Assert.Single(Entries(repository))), StringComparison.Ordinal);
-        Assert.Equal("fast", second.Projects[0].Configuration[0].Settings.Single(s => s.Key == "Orders:Mode").Plain);
+        Assert.DoesNotContain("fast", File.ReadAllText(Assert.Single(GetCacheEntries(repository))), StringComparison.Ordinal);
+        Assert.Equal("fast", second.Projects[0].Configuration[0].Settings.Single(s => s.Key == "Orders:Mode").NonSecretValue);
     }
 
     [Theory]
@@ -157,46 +157,46 @@ public sealed class CacheTests
     [InlineData(".build/common.props", "<Project />")]
     [InlineData("Shop.slnx", "<Solution />")]
     [InlineData("Shop/Page.razor", "<p/>")]
-    public async Task A_file_that_is_changed_or_added_makes_the_result_old(string path, string content)
+    public async Task A_changed_or_added_file_invalidates_the_cache(string path, string content)
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
         await ReadAsync(repository);
-        Mark(repository);
-        repository.With(path, content);
+        MarkCachedResult(repository);
+        repository.AddFile(path, content);
 
         var model = await ReadAsync(repository);
 
-        Assert.DoesNotContain("marked.example", Json(model), StringComparison.Ordinal);
-        Assert.Equal(2, Entries(repository).Length);
+        Assert.DoesNotContain("marked.example", Serialize(model), StringComparison.Ordinal);
+        Assert.Equal(2, GetCacheEntries(repository).Length);
     }
 
     [Fact]
-    public async Task A_file_that_is_removed_or_renamed_and_a_package_that_is_restored_make_the_result_old()
+    public async Task A_removed_or_renamed_file_or_a_restored_package_invalidates_the_cache()
     {
-        using var repository = Shop().With("Shop/Extra.cs", "class Extra;");
+        using var repository = CreateShop().AddFile("Shop/Extra.cs", "class Extra;");
         await ReadAsync(repository);
 
         File.Move(repository["Shop/Extra.cs"], repository["Shop/Other.cs"]);
         await ReadAsync(repository);
         File.Delete(repository["Shop/Other.cs"]);
         await ReadAsync(repository);
-        repository.WithPackage("Acme.Clients", "1.0.0", "public class Client;");
+        repository.AddPackage("Acme.Clients", "1.0.0", "public class Client;");
         await ReadAsync(repository);
 
-        Assert.Equal(4, Entries(repository).Length);
+        Assert.Equal(4, GetCacheEntries(repository).Length);
     }
 
-    /// <summary>Ways in which a file of the cache is not what a scan wrote, each with what it must not be taken for.</summary>
+    /// <summary>The ways in which a cache file can differ from what a scan wrote.</summary>
     public static TheoryData<string> Damages =>
         ["cut", "empty", "{}", "no code", "changed", "of other inputs", "readable by all"];
 
     [Theory]
     [MemberData(nameof(Damages))]
-    public async Task An_entry_that_is_not_as_it_was_written_is_read_anew_and_replaced(string damage)
+    public async Task A_corrupt_cache_entry_is_recomputed_and_replaced(string damage)
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
         var first = await ReadAsync(repository);
-        var entry = Assert.Single(Entries(repository));
+        var entry = Assert.Single(GetCacheEntries(repository));
         var kept = File.ReadAllBytes(entry);
         switch (damage)
         {
@@ -210,16 +210,16 @@ public sealed class CacheTests
                 File.WriteAllText(entry, "{}");
                 break;
             case "no code":
-                File.WriteAllText(entry, Json(first with { Projects = [] }));
+                File.WriteAllText(entry, Serialize(first with { Projects = [] }));
                 break;
             case "changed":
                 File.WriteAllBytes(entry, [.. kept[..^30], (byte)' ', .. kept[^29..]]);
                 break;
             case "of other inputs":
-                CacheEntry.Write(entry, "another key", Encoding.UTF8.GetBytes(Json(first with { Projects = [] })));
+                CacheEntry.Write(entry, "another key", Encoding.UTF8.GetBytes(Serialize(first with { Projects = [] })));
                 break;
             default:
-                Mark(repository);
+                MarkCachedResult(repository);
                 if (OperatingSystem.IsWindows())
                 {
                     Assert.Skip("Modes are those of Unix.");
@@ -234,41 +234,41 @@ public sealed class CacheTests
 
         var second = await ReadAsync(repository);
 
-        Assert.Equal(Json(first), Json(second));
-        Assert.Equal(kept, File.ReadAllBytes(Assert.Single(Entries(repository))));
+        Assert.Equal(Serialize(first), Serialize(second));
+        Assert.Equal(kept, File.ReadAllBytes(Assert.Single(GetCacheEntries(repository))));
     }
 
     [Fact]
-    public async Task A_cache_that_cannot_be_written_does_no_harm()
+    public async Task A_cache_that_cannot_be_written_does_not_fail_the_scan()
     {
-        using var repository = Shop();
-        File.WriteAllText(CacheOf(repository), "a file where the folder should be");
+        using var repository = CreateShop();
+        File.WriteAllText(GetCacheFolder(repository), "a file where the folder should be");
 
         var model = await ReadAsync(repository);
 
-        Assert.Equal("api.stripe.com", HostOf(model));
+        Assert.Equal("api.stripe.com", GetHost(model));
     }
 
     [Fact]
-    public async Task Other_options_give_another_entry_and_an_exact_reading_none()
+    public async Task Different_options_use_another_cache_entry_and_an_exact_scan_uses_none()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
 
-        await repository.ReadAsync(exclude: ["**/samples/**"], cache: CacheOf(repository));
-        await repository.ReadAsync(target: "Shop/Shop.csproj", cache: CacheOf(repository));
-        Assert.Equal(2, Entries(repository).Length);
+        await repository.ReadAsync(exclude: ["**/samples/**"], cache: GetCacheFolder(repository));
+        await repository.ReadAsync(target: "Shop/Shop.csproj", cache: GetCacheFolder(repository));
+        Assert.Equal(2, GetCacheEntries(repository).Length);
 
-        await repository.ReadAsync(isExact: true, cache: CacheOf(repository));
-        Assert.Equal(2, Entries(repository).Length);
+        await repository.ReadAsync(isExact: true, cache: GetCacheFolder(repository));
+        Assert.Equal(2, GetCacheEntries(repository).Length);
     }
 
     [Fact]
-    public async Task A_folder_below_the_root_has_entries_of_its_own_that_are_used_again()
+    public async Task A_subfolder_of_the_root_has_its_own_reusable_cache_entries()
     {
-        using var repository = Shop()
-            .With("Lib/Lib.csproj", Project)
-            .With("Lib/appsettings.json", """{ "Lib": { "Mode": "slow" } }""")
-            .With(
+        using var repository = CreateShop()
+            .AddFile("Lib/Lib.csproj", Project)
+            .AddFile("Lib/appsettings.json", """{ "Lib": { "Mode": "slow" } }""")
+            .AddFile(
                 "Shop/Shop.csproj",
                 Project.Replace(
                     "</Project>",
@@ -276,19 +276,19 @@ public sealed class CacheTests
                     StringComparison.Ordinal
                 )
             );
-        Task<CodeModel> ReadFolderAsync() => repository.ReadAsync(folder: repository["Shop"], cache: CacheOf(repository));
+        Task<CodeModel> ReadFolderAsync() => repository.ReadAsync(folder: repository["Shop"], cache: GetCacheFolder(repository));
 
         var first = await ReadFolderAsync();
         var second = await ReadFolderAsync();
-        Mark(repository);
+        MarkCachedResult(repository);
         var third = await ReadFolderAsync();
         await ReadAsync(repository);
 
         Assert.Equal(["../Lib/Lib.csproj", "Shop.csproj"], first.Projects.Select(p => p.Path));
-        Assert.Equal(Json(first), Json(second));
-        Assert.Equal("slow", second.Projects[0].Configuration[0].Settings[0].Plain);
+        Assert.Equal(Serialize(first), Serialize(second));
+        Assert.Equal("slow", second.Projects[0].Configuration[0].Settings[0].NonSecretValue);
         Assert.Equal("marked.example", third.Projects[1].Dependencies[0].Address.Endpoints[0].Host);
-        Assert.Equal(2, Entries(repository).Length);
+        Assert.Equal(2, GetCacheEntries(repository).Length);
     }
 
     [Theory]
@@ -298,21 +298,21 @@ public sealed class CacheTests
     [InlineData("nuget.config", "<configuration />")]
     [InlineData(".editorconfig", "root = true")]
     [InlineData("Neighbour/Linked.cs", "class Linked;")]
-    public async Task What_changes_above_or_beside_a_folder_below_the_root_makes_its_result_old(string path, string content)
+    public async Task A_change_in_a_parent_or_sibling_folder_invalidates_the_cache_of_a_subfolder(string path, string content)
     {
-        using var repository = Shop();
-        await repository.ReadAsync(folder: repository["Shop"], cache: CacheOf(repository));
-        repository.With(path, content);
+        using var repository = CreateShop();
+        await repository.ReadAsync(folder: repository["Shop"], cache: GetCacheFolder(repository));
+        repository.AddFile(path, content);
 
-        await repository.ReadAsync(folder: repository["Shop"], cache: CacheOf(repository));
+        await repository.ReadAsync(folder: repository["Shop"], cache: GetCacheFolder(repository));
 
-        Assert.Equal(2, Entries(repository).Length);
+        Assert.Equal(2, GetCacheEntries(repository).Length);
     }
 
     [Fact]
-    public async Task A_cache_that_the_user_puts_into_the_tree_is_no_input()
+    public async Task A_cache_inside_the_scanned_tree_is_not_an_input()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
         var cache = repository["artifacts/cache"];
 
         await repository.ReadAsync(cache: cache);
@@ -322,45 +322,45 @@ public sealed class CacheTests
     }
 
     [Fact]
-    public async Task Where_a_link_leads_that_leaves_the_root_does_not_count_but_its_target_name_does()
+    public async Task A_link_out_of_the_root_affects_the_cache_by_its_target_name_and_not_its_content()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
-        using var repository = Shop().WithOutside("a.json", "{}").WithOutside("b.json", "{}");
+        using var repository = CreateShop().AddFileOutsideRoot("a.json", "{}").AddFileOutsideRoot("b.json", "{}");
         var link = repository["Shop/linked.json"];
         File.CreateSymbolicLink(link, Path.Combine(repository.Outside, "a.json"));
         await ReadAsync(repository);
-        repository.WithOutside("a.json", """{ "changed": true }""");
+        repository.AddFileOutsideRoot("a.json", """{ "changed": true }""");
         await ReadAsync(repository);
-        Assert.Single(Entries(repository));
+        Assert.Single(GetCacheEntries(repository));
 
         File.Delete(link);
         File.CreateSymbolicLink(link, Path.Combine(repository.Outside, "b.json"));
         await ReadAsync(repository);
-        Assert.Equal(2, Entries(repository).Length);
+        Assert.Equal(2, GetCacheEntries(repository).Length);
     }
 
     [Fact]
-    public async Task A_file_that_cannot_be_opened_costs_neither_the_scan_nor_the_cache()
+    public async Task An_unreadable_file_breaks_neither_the_scan_nor_the_cache()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
-        using var repository = Shop();
+        using var repository = CreateShop();
         File.CreateSymbolicLink(repository["Shop/Gone.cs"], repository["Shop/NoSuchFile.txt"]);
 
         var first = await ReadAsync(repository);
         await ReadAsync(repository);
 
         Assert.Contains(first.Gaps, g => g.At.Path == "Shop/Gone.cs");
-        Assert.Single(Entries(repository));
+        Assert.Single(GetCacheEntries(repository));
     }
 
     [Fact]
-    public async Task Two_readings_at_once_give_the_same()
+    public async Task Two_concurrent_scans_give_the_same_result()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
 
         var models = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => ReadAsync(repository))));
 
-        Assert.Single(models.Select(Json).Distinct());
-        Assert.Single(Entries(repository));
+        Assert.Single(models.Select(Serialize).Distinct());
+        Assert.Single(GetCacheEntries(repository));
     }
 }

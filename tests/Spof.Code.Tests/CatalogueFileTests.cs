@@ -3,16 +3,16 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>Catalogues in the folder of a project and above it hold for a scan as they do for a build.</summary>
+/// <summary>Tests that catalogs in a project's folder and its parent folders apply to a scan as they do to a build.</summary>
 public sealed class CatalogueFileTests
 {
     private const string Web =
         """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
-    private static Repository Shop() =>
+    private static Repository CreateShop() =>
         new Repository()
-            .With("src/Shop/Shop.csproj", Web)
-            .With(
+            .AddFile("src/Shop/Shop.csproj", Web)
+            .AddFile(
                 "src/Shop/Program.cs",
                 """
                 var app = WebApplication.Create(args);
@@ -20,7 +20,7 @@ public sealed class CatalogueFileTests
                 app.Run();
                 """
             )
-            .With(
+            .AddFile(
                 "src/Shop/Rates.cs",
                 """
                 namespace Shop;
@@ -32,53 +32,53 @@ public sealed class CatalogueFileTests
                 """
             );
 
-    private static async Task<string?> CategoryAsync(Repository shop) =>
+    private static async Task<string?> GetCategoryAsync(Repository shop) =>
         (await shop.ReadAsync())
             .Findings.SingleOrDefault(f => f.RuleId == "SPOF3001" && f.Level == FindingLevel.Warning)
             ?.Properties.GetValueOrDefault("category");
 
-    private static string Catalogue(string category) => $$"""{ "thirdPartyHosts": { "partner-pay.io": "{{category}}" } }""";
+    private static string CreateCatalog(string category) => $$"""{ "thirdPartyHosts": { "partner-pay.io": "{{category}}" } }""";
 
     [Fact]
-    public async Task Without_a_catalogue_the_host_is_no_known_third_party()
+    public async Task Without_a_catalog_the_host_is_not_a_known_third_party()
     {
-        using var shop = Shop();
-        Assert.Null(await CategoryAsync(shop));
+        using var shop = CreateShop();
+        Assert.Null(await GetCategoryAsync(shop));
     }
 
     [Theory]
     [InlineData("spof.catalogue.json")]
     [InlineData("src/spof.catalogue.json")]
     [InlineData("src/Shop/spof.catalogue.json")]
-    public async Task A_catalogue_holds_for_the_projects_below_it(string path)
+    public async Task A_catalog_applies_to_the_projects_below_it(string path)
     {
-        using var shop = Shop().With(path, Catalogue("partner"));
-        Assert.Equal("partner", await CategoryAsync(shop));
+        using var shop = CreateShop().AddFile(path, CreateCatalog("partner"));
+        Assert.Equal("partner", await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task One_beside_the_project_does_not()
+    public async Task A_catalog_in_a_sibling_folder_does_not_apply()
     {
-        using var shop = Shop().With("src/Other/spof.catalogue.json", Catalogue("partner"));
-        Assert.Null(await CategoryAsync(shop));
+        using var shop = CreateShop().AddFile("src/Other/spof.catalogue.json", CreateCatalog("partner"));
+        Assert.Null(await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task Of_two_the_nearer_one_counts_and_both_add()
+    public async Task Two_catalogs_are_merged_and_the_nearer_one_takes_precedence()
     {
-        using var shop = Shop()
-            .With("src/Shop/spof.catalogue.json", Catalogue("near"))
-            .With("spof.catalogue.json", Catalogue("far"));
-        Assert.Equal("near", await CategoryAsync(shop));
+        using var shop = CreateShop()
+            .AddFile("src/Shop/spof.catalogue.json", CreateCatalog("near"))
+            .AddFile("spof.catalogue.json", CreateCatalog("far"));
+        Assert.Equal("near", await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task What_is_not_understood_is_a_gap_with_its_place_told_once()
+    public async Task Invalid_catalog_content_is_reported_once_as_a_gap_with_its_location()
     {
-        using var shop = Shop()
-            .With("spof.catalogue.json", "{\n  \"hosts\": {}\n}")
-            .With("src/B/B.csproj", Web)
-            .With("src/B/Program.cs", "WebApplication.Create(args).Run();");
+        using var shop = CreateShop()
+            .AddFile("spof.catalogue.json", "{\n  \"hosts\": {}\n}")
+            .AddFile("src/B/B.csproj", Web)
+            .AddFile("src/B/Program.cs", "WebApplication.Create(args).Run();");
         var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "spof.catalogue.json");
         Assert.Equal((2, "Not a valid catalog: 'hosts' is not a known property."), (gap.At.Line, gap.Reason));
     }

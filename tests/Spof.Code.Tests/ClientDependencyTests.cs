@@ -3,7 +3,7 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>From C# files to the dependencies of the model.</summary>
+/// <summary>Tests how clients in C# files become dependencies of the model.</summary>
 public sealed class ClientDependencyTests
 {
     private const string Web =
@@ -12,14 +12,14 @@ public sealed class ClientDependencyTests
     private static async Task<CodeDependency[]> Read(string program, string more = "", string project = Web)
     {
         using var repository = new Repository()
-            .With("src/Shop/Shop.csproj", project)
-            .With("src/Shop/Program.cs", program)
-            .With("src/Shop/More.cs", more);
+            .AddFile("src/Shop/Shop.csproj", project)
+            .AddFile("src/Shop/Program.cs", program)
+            .AddFile("src/Shop/More.cs", more);
         return [.. (await repository.ReadAsync()).Projects[0].Dependencies];
     }
 
     [Fact]
-    public async Task A_second_provider_inline_in_the_handler_of_the_first()
+    public async Task A_second_provider_called_in_the_catch_block_of_the_first_is_an_alternative()
     {
         var dependencies = await Read(
             """
@@ -35,7 +35,7 @@ public sealed class ClientDependencyTests
         );
         var first = Assert.Single(dependencies, d => d.Address.Endpoints[0].Host == "api.stripe.com");
         var second = Assert.Single(dependencies, d => d.Address.Endpoints[0].Host == "api.adyen.com");
-        Assert.Equal((Strength.Soft, Strength.Hard), (first.Strength, second.Strength));
+        Assert.Equal((DependencyStrength.Soft, DependencyStrength.Hard), (first.Strength, second.Strength));
         Assert.Equal([first.Id], second.AlternativeTo);
         Assert.Empty(first.AlternativeTo);
     }
@@ -57,18 +57,18 @@ public sealed class ClientDependencyTests
         "static class Rates { public static void Map(WebApplication app) => app.MapGet(\"/\", (HttpClient http) => http.GetStringAsync(\"https://api.acme.com/today\")); }",
         "code:Shop/Rates"
     )]
-    public async Task An_address_called_in_full_on_a_client_that_is_handed_over_is_a_dependency(string code, string id)
+    public async Task An_absolute_URL_called_on_an_injected_client_is_a_dependency(string code, string id)
     {
         var dependency = Assert.Single(await Read("WebApplication.Create(args).Run();", code));
         Assert.Equal(
-            (id, "api.acme.com", Technology.Http),
+            (id, "api.acme.com", TechnologyIds.Http),
             (dependency.Id, Assert.Single(dependency.Address.Endpoints).Host, dependency.Technology)
         );
         Assert.Null(dependency.Address.UnknownReason);
     }
 
     [Fact]
-    public async Task A_client_that_is_handed_over_and_called_by_a_path_names_nothing() =>
+    public async Task A_relative_path_called_on_an_injected_client_names_no_host() =>
         Assert.Empty(
             await Read(
                 "WebApplication.Create(args).Run();",
@@ -77,7 +77,7 @@ public sealed class ClientDependencyTests
         );
 
     [Fact]
-    public async Task Two_hosts_called_on_one_client_that_is_handed_over_are_two_dependencies() =>
+    public async Task Two_hosts_called_on_one_injected_client_are_two_dependencies() =>
         Assert.Equal(["api.acme.com", "api.other.com"], (
                 await Read(
                     "WebApplication.Create(args).Run();",
@@ -108,13 +108,13 @@ public sealed class ClientDependencyTests
         );
 
     [Fact]
-    public async Task A_typed_client_that_stands_in_for_another_and_one_that_is_needed_elsewhere_too()
+    public async Task A_typed_fallback_client_is_an_alternative_unless_it_is_also_required_elsewhere()
     {
         var pair = await ReadClients(
             "class Checkout(Stripe a, Adyen b) { public async Task Pay() { try { await a.Charge(); } catch { await b.Charge(); } } }"
         );
         Assert.Equal(
-            [("code:Shop/Adyen", Strength.Hard, "code:Shop/Stripe"), ("code:Shop/Stripe", Strength.Soft, "")],
+            [("code:Shop/Adyen", DependencyStrength.Hard, "code:Shop/Stripe"), ("code:Shop/Stripe", DependencyStrength.Soft, "")],
             pair.Select(d => (d.Id, d.Strength, string.Join(',', d.AlternativeTo)))
         );
 
@@ -124,22 +124,24 @@ public sealed class ClientDependencyTests
             """
         );
         Assert.Equal(
-            [("code:Shop/Adyen", Strength.Hard, ""), ("code:Shop/Stripe", Strength.Soft, "")],
+            [("code:Shop/Adyen", DependencyStrength.Hard, ""), ("code:Shop/Stripe", DependencyStrength.Soft, "")],
             both.Select(d => (d.Id, d.Strength, string.Join(',', d.AlternativeTo)))
         );
     }
 
     [Fact]
-    public async Task The_same_client_asked_again_stays_a_need()
+    public async Task A_retry_on_the_same_client_stays_a_hard_dependency()
     {
         var dependencies = await ReadClients(
             "class Checkout(Stripe a, Adyen b) { public async Task Pay() { try { await a.Charge(); } catch { await a.Charge(); } await b.Charge(); } }"
         );
-        Assert.All(dependencies, d => Assert.Equal((Strength.Hard, ""), (d.Strength, string.Join(',', d.AlternativeTo))));
+        Assert.All(dependencies, d =>
+            Assert.Equal((DependencyStrength.Hard, ""), (d.Strength, string.Join(',', d.AlternativeTo)))
+        );
     }
 
     [Fact]
-    public async Task After_the_failure_of_something_else_the_strength_is_unknown()
+    public async Task A_call_after_an_unrelated_failure_has_an_unknown_strength()
     {
         var dependency = Assert.Single(
             await Read(
@@ -155,11 +157,11 @@ public sealed class ClientDependencyTests
                 """
             )
         );
-        Assert.Equal((Strength.Unknown, "strength"), (dependency.Strength, Assert.Single(dependency.Unknowns).What));
+        Assert.Equal((DependencyStrength.Unknown, "strength"), (dependency.Strength, Assert.Single(dependency.Unknowns).What));
     }
 
     [Fact]
-    public async Task Of_a_shared_client_the_line_that_names_the_host_comes_first()
+    public async Task The_evidence_of_a_shared_client_starts_with_the_line_that_names_the_host()
     {
         var dependencies = await Read(
             """
@@ -185,24 +187,24 @@ public sealed class ClientDependencyTests
     [InlineData(
         "protected override async Task ExecuteAsync(CancellationToken token) => await Load(); private async Task Load() => await Http.GetStringAsync(\"https://api.nbp.pl/rates\");",
         "",
-        Phase.Background
+        UsagePhases.Background
     )]
     [InlineData(
         "protected override Task ExecuteAsync(CancellationToken token) => Task.CompletedTask; public override async Task StartAsync(CancellationToken token) => await Http.GetStringAsync(\"https://api.nbp.pl/rates\");",
         "",
-        Phase.Startup
+        UsagePhases.Startup
     )]
     [InlineData(
         "protected override Task ExecuteAsync(CancellationToken token) => Load(); public async Task Load() => await Http.GetStringAsync(\"https://api.nbp.pl/rates\");",
         "app.MapGet(\"/\", (Poller p) => p.Load());",
-        Phase.Request
+        UsagePhases.Request
     )]
     [InlineData(
         "protected override async Task ExecuteAsync(CancellationToken token) => await Http.GetStringAsync(\"https://api.nbp.pl/rates\"); public static readonly HttpClient Http2 = Http;",
         "app.MapGet(\"/\", () => Poller.Http.GetStringAsync(\"https://api.nbp.pl/rates\"));",
-        Phase.Background | Phase.Request
+        UsagePhases.Background | UsagePhases.Request
     )]
-    public async Task Calls_inside_a_hosted_service_are_background_work(string members, string endpoint, Phase phase)
+    public async Task Calls_inside_a_hosted_service_are_background_work(string members, string endpoint, UsagePhases phase)
     {
         var dependency = Assert.Single(
             await Read(
@@ -222,7 +224,7 @@ public sealed class ClientDependencyTests
                 """
             )
         );
-        Assert.Equal((Strength.Hard, phase), (dependency.Strength, dependency.Phase));
+        Assert.Equal((DependencyStrength.Hard, phase), (dependency.Strength, dependency.Phase));
     }
 
     private const string Registrations = """
@@ -237,17 +239,17 @@ public sealed class ClientDependencyTests
         public class Adyen(HttpClient http, ILogger<Adyen> log) : IPay { public async Task Charge() => await http.PostAsync("v1", null); }
         """;
 
-    private static async Task<Dictionary<string, Strength>> Strengths(string use, string more = "") =>
+    private static async Task<Dictionary<string, DependencyStrength>> GetStrengths(string use, string more = "") =>
         (await Read(Registrations + "\n" + use + "\napp.Run();", Adyen + more)).ToDictionary(d => d.Name, d => d.Strength);
 
     [Fact]
-    public async Task A_registered_client_that_nothing_uses_is_no_need()
+    public async Task A_registered_client_that_nothing_uses_is_not_a_hard_dependency()
     {
         var dependencies = await Read(Registrations + "\napp.Run();", Adyen);
         Assert.Equal(["Adyen", "stripe"], dependencies.Select(d => d.Name == "IPay" ? "Adyen" : d.Name).Order());
         Assert.All(dependencies, d =>
             Assert.Equal(
-                (Strength.Unknown, $"'{d.Name}' is registered, but the analyzed code never uses it"),
+                (DependencyStrength.Unknown, $"'{d.Name}' is registered, but the analyzed code never uses it"),
                 (d.Strength, Assert.Single(d.Unknowns).Reason)
             )
         );
@@ -259,11 +261,11 @@ public sealed class ClientDependencyTests
     [InlineData("", "class Checkout(IPay pay) { public Task Pay() => pay.Charge(); }")]
     [InlineData("", "class Checkout { public required IPay Pay { get; init; } }")]
     [InlineData("", "class Checkout { public Task Pay([Microsoft.AspNetCore.Mvc.FromServices] IPay pay) => pay.Charge(); }")]
-    public async Task An_injected_typed_client_is_a_need(string use, string more)
+    public async Task An_injected_typed_client_is_a_hard_dependency(string use, string more)
     {
-        var strengths = await Strengths(use, more);
-        Assert.Equal(Strength.Hard, strengths["IPay"]);
-        Assert.Equal(Strength.Unknown, strengths["stripe"]);
+        var strengths = await GetStrengths(use, more);
+        Assert.Equal(DependencyStrength.Hard, strengths["IPay"]);
+        Assert.Equal(DependencyStrength.Unknown, strengths["stripe"]);
     }
 
     [Theory]
@@ -274,9 +276,9 @@ public sealed class ClientDependencyTests
     public async Task A_named_client_that_is_or_may_be_created_is_used(string use)
     {
         using var repository = new Repository()
-            .With("Shop.csproj", Web)
-            .With("Program.cs", Registrations + "\n" + use + "\napp.Run();")
-            .With("More.cs", Adyen);
+            .AddFile("Shop.csproj", Web)
+            .AddFile("Program.cs", Registrations + "\n" + use + "\napp.Run();")
+            .AddFile("More.cs", Adyen);
         var stripe = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d => d.Name == "stripe");
         Assert.Empty(stripe.Unknowns);
     }
@@ -287,8 +289,8 @@ public sealed class ClientDependencyTests
         const string Library =
             """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" /></ItemGroup></Project>""";
         using var repository = new Repository()
-            .With("Clients/Clients.csproj", Library)
-            .With(
+            .AddFile("Clients/Clients.csproj", Library)
+            .AddFile(
                 "Clients/Registrations.cs",
                 """
                 using Microsoft.Extensions.DependencyInjection;
@@ -306,12 +308,12 @@ public sealed class ClientDependencyTests
                 }
                 """
             )
-            .With("Work/Work.csproj", Library)
-            .With(
+            .AddFile("Work/Work.csproj", Library)
+            .AddFile(
                 "Work/Refund.cs",
                 "public class Refund(IHttpClientFactory factory) { public Task Pay() => factory.CreateClient(\"mollie\").GetStringAsync(\"v1\"); }"
             )
-            .With(
+            .AddFile(
                 "Shop/Shop.csproj",
                 Web.Replace(
                     "</Project>",
@@ -319,7 +321,7 @@ public sealed class ClientDependencyTests
                     StringComparison.Ordinal
                 )
             )
-            .With(
+            .AddFile(
                 "Shop/Program.cs",
                 """
                 var builder = WebApplication.CreateBuilder(args);
@@ -369,49 +371,49 @@ public sealed class ClientDependencyTests
     [Theory]
     [InlineData("Ordered")]
     [InlineData("Weighted")]
-    public async Task Hedging_over_two_hosts_needs_one_of_them(string groups)
+    public async Task Hedging_over_two_hosts_requires_one_of_them(string groups)
     {
         var dependencies = await ReadHedged(TwoVendors.Replace("Ordered", groups, StringComparison.Ordinal));
         var first = Assert.Single(dependencies, d => d.Address.Endpoints is [{ Host: "api.stripe.com" }]);
         var second = Assert.Single(dependencies, d => d.Address.Key == "Payments:Second");
         Assert.Equal(2, dependencies.Length);
-        Assert.Equal((Strength.Soft, Strength.Hard), (first.Strength, second.Strength));
+        Assert.Equal((DependencyStrength.Soft, DependencyStrength.Hard), (first.Strength, second.Strength));
         Assert.Equal([first.Id], second.AlternativeTo);
         Assert.True(second.Resilience.HasHedging);
     }
 
     [Fact]
-    public async Task Hedging_over_hosts_that_are_not_known_leaves_the_strength_open()
+    public async Task Hedging_over_unknown_hosts_has_an_unknown_strength()
     {
         var dependency = Assert.Single(
             await ReadHedged("r => r.ConfigureOrderedGroups(builder.Configuration.GetSection(\"Payments\"))")
         );
-        Assert.Equal(Strength.Unknown, dependency.Strength);
+        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
         Assert.Contains("configuration section", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
         dependency = Assert.Single(
             await ReadHedged(
                 "r => r.ConfigureOrderedGroups(o => { foreach (var u in new[] { \"https://a.com\" }) { o.Groups.Add(new() { Endpoints = { new() { Uri = new Uri(u) } } }); } })"
             )
         );
-        Assert.Equal(Strength.Unknown, dependency.Strength);
+        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
     }
 
     [Fact]
-    public async Task Hedging_without_groups_asks_the_one_host_again()
+    public async Task Hedging_without_groups_retries_the_same_host()
     {
         var dependency = Assert.Single(await ReadHedged(""));
-        Assert.Equal((Strength.Hard, "api.stripe.com"), (dependency.Strength, dependency.Address.Endpoints[0].Host));
+        Assert.Equal((DependencyStrength.Hard, "api.stripe.com"), (dependency.Strength, dependency.Address.Endpoints[0].Host));
     }
 
     [Fact]
-    public async Task Hedging_whose_groups_name_one_host_asks_that_host()
+    public async Task Hedging_whose_groups_name_one_host_calls_that_host()
     {
         var dependency = Assert.Single(
             await ReadHedged(
                 """r => r.ConfigureOrderedGroups(o => o.Groups.Add(new() { Endpoints = { new() { Uri = new Uri("https://api.adyen.com") } } }))"""
             )
         );
-        Assert.Equal((Strength.Hard, "api.adyen.com"), (dependency.Strength, dependency.Address.Endpoints[0].Host));
+        Assert.Equal((DependencyStrength.Hard, "api.adyen.com"), (dependency.Strength, dependency.Address.Endpoints[0].Host));
     }
 
     private static Task<CodeDependency[]> ReadClass(string type, string use = "") =>
@@ -426,14 +428,14 @@ public sealed class ClientDependencyTests
         );
 
     [Fact]
-    public async Task A_call_in_a_class_that_nothing_uses_leaves_the_strength_open()
+    public async Task A_call_in_an_unused_class_has_an_unknown_strength()
     {
         var dependency = Assert.Single(
             await ReadClass(
                 "class Dead(IHttpClientFactory f) { public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }"
             )
         );
-        Assert.Equal(Strength.Unknown, dependency.Strength);
+        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
         Assert.Equal("the analyzed code never uses 'Dead'", Assert.Single(dependency.Unknowns).Reason);
     }
 
@@ -462,11 +464,11 @@ public sealed class ClientDependencyTests
         "class Function(IHttpClientFactory f) { [System.ComponentModel.Description(\"x\")] public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }",
         ""
     )]
-    public async Task A_call_in_a_class_that_is_named_or_may_be_found_is_a_need(string type, string use) =>
-        Assert.Equal(Strength.Hard, Assert.Single(await ReadClass(type, use)).Strength);
+    public async Task A_call_in_a_referenced_or_discoverable_class_is_a_hard_dependency(string type, string use) =>
+        Assert.Equal(DependencyStrength.Hard, Assert.Single(await ReadClass(type, use)).Strength);
 
     [Fact]
-    public async Task Code_that_throws_for_reasons_that_it_does_not_show_leaves_the_strength_open()
+    public async Task Code_that_throws_for_unknown_reasons_has_an_unknown_strength()
     {
         var dependency = Assert.Single(
             await ReadClass(
@@ -484,7 +486,7 @@ public sealed class ClientDependencyTests
                 "builder.Services.AddScoped<Live>();"
             )
         );
-        Assert.Equal(Strength.Unknown, dependency.Strength);
+        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
         Assert.Contains("catches failures of 'rates'", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
     }
 }

@@ -3,21 +3,23 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>What protects a client depends on the version that its project asks for, and on the program that runs it.</summary>
+/// <summary>
+/// Tests that a client's resilience depends on the package version of its project and on the program that runs it.
+/// </summary>
 public sealed class ClientProtectionTests
 {
-    private static string Project(string sdk, string items) =>
+    private static string CreateProject(string sdk, string items) =>
         $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup>{items}</ItemGroup></Project>""";
 
     private static async Task<CodeModel> Read(string package, string version, string program)
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Port.csproj",
-                Project("Microsoft.NET.Sdk.Web", $"""<PackageReference Include="{package}" Version="{version}" />""")
+                CreateProject("Microsoft.NET.Sdk.Web", $"""<PackageReference Include="{package}" Version="{version}" />""")
             )
-            .With("appsettings.json", """{ "Pilots": { "Retry": { "RetryBudget": { "RetryRatio": 0 } } } }""")
-            .With("Program.cs", program);
+            .AddFile("appsettings.json", """{ "Pilots": { "Retry": { "RetryBudget": { "RetryRatio": 0 } } } }""")
+            .AddFile("Program.cs", program);
         return await repository.ReadAsync();
     }
 
@@ -26,7 +28,11 @@ public sealed class ClientProtectionTests
     [InlineData("16.4.0", "HttpRequestException", false)]
     [InlineData("16.4.0", "ApiException", false)]
     [InlineData("16.4.0", "ApiRequestException", true)]
-    public async Task A_fallback_catches_what_this_version_of_refit_throws(string version, string caught, bool goesOn)
+    public async Task A_fallback_must_catch_the_exception_that_the_referenced_Refit_version_throws(
+        string version,
+        string caught,
+        bool goesOn
+    )
     {
         var project = (
             await Read(
@@ -42,8 +48,11 @@ public sealed class ClientProtectionTests
                 """
             )
         ).Projects[0];
-        Assert.Equal(goesOn ? Strength.Soft : Strength.Hard, Assert.Single(project.Dependencies).Strength);
-        Assert.Equal(goesOn ? NeedLevel.Soft : NeedLevel.Hard, Assert.Single(project.Entries.SelectMany(e => e.Needs)).Level);
+        Assert.Equal(goesOn ? DependencyStrength.Soft : DependencyStrength.Hard, Assert.Single(project.Dependencies).Strength);
+        Assert.Equal(
+            goesOn ? DependencyImpact.Soft : DependencyImpact.Hard,
+            Assert.Single(project.Entries.SelectMany(e => e.Needs)).Level
+        );
     }
 
     [Theory]
@@ -54,7 +63,7 @@ public sealed class ClientProtectionTests
     [InlineData("9.10.0", "AddStandardResilienceHandler(builder.Configuration.GetSection(\"Pilots\"))", "True ", false)]
     [InlineData("11.0.1", "AddResilienceHandler(\"own\", p => p.AddRetryWithBudget(sparing))", "True 0.1", false)]
     [InlineData("11.0.1", "AddResilienceHandler(\"own\", p => p.AddRetry(sparing))", "True 0.1", true)]
-    public async Task A_budget_bounds_retries_where_the_version_has_budgets(
+    public async Task A_retry_budget_applies_only_in_versions_that_support_it(
         string version,
         string handler,
         string retry,
@@ -80,22 +89,22 @@ public sealed class ClientProtectionTests
     [Theory]
     [InlineData("(Charts charts) => charts.Load()", true)]
     [InlineData("() => 1", false)]
-    public async Task A_client_of_a_library_is_a_finding_of_the_programs_whose_work_leads_to_it(string route, bool isReported)
+    public async Task A_client_in_a_library_is_reported_for_the_programs_that_reach_it(string route, bool isReported)
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Port/Port.csproj",
-                Project("Microsoft.NET.Sdk.Web", """<ProjectReference Include="../Common/Common.csproj" />""")
+                CreateProject("Microsoft.NET.Sdk.Web", """<ProjectReference Include="../Common/Common.csproj" />""")
             )
-            .With(
+            .AddFile(
                 "Port/Program.cs",
                 $"""var builder = WebApplication.CreateBuilder(args); builder.Services.AddCommon(); var app = builder.Build(); app.MapGet("/", {route});"""
             )
-            .With(
+            .AddFile(
                 "Common/Common.csproj",
-                Project("Microsoft.NET.Sdk", """<FrameworkReference Include="Microsoft.AspNetCore.App" />""")
+                CreateProject("Microsoft.NET.Sdk", """<FrameworkReference Include="Microsoft.AspNetCore.App" />""")
             )
-            .With(
+            .AddFile(
                 "Common/Setup.cs",
                 """
                 using Microsoft.Extensions.DependencyInjection;

@@ -3,7 +3,9 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>A connection is a need as soon as any code of the process may use it, and open where nothing does.</summary>
+/// <summary>
+/// Tests that a connection is a hard dependency if any code in the process may use it, and has an unknown strength otherwise.
+/// </summary>
 public sealed class ConnectionUseTests
 {
     private const string Properties =
@@ -21,7 +23,7 @@ public sealed class ConnectionUseTests
     private const string Library =
         $"""<Project Sdk="Microsoft.NET.Sdk">{Properties}{Packages}<ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" /></ItemGroup></Project>""";
 
-    private static string Program(string setup, string endpoint = "") =>
+    private static string CreateProgram(string setup, string endpoint = "") =>
         $"""
             var builder = WebApplication.CreateBuilder(args);
             var services = builder.Services;
@@ -33,13 +35,16 @@ public sealed class ConnectionUseTests
 
     private static async Task<CodeDependency> Read(string program, string more = "")
     {
-        using var repository = new Repository().With("Shop.csproj", Web).With("Program.cs", program).With("More.cs", more);
+        using var repository = new Repository()
+            .AddFile("Shop.csproj", Web)
+            .AddFile("Program.cs", program)
+            .AddFile("More.cs", more);
         var project = (await repository.ReadAsync()).Projects[0];
         Assert.Equal(project.Load.Candidates, project.Load.Bound);
         return Assert.Single(project.Dependencies);
     }
 
-    private static string? Doubt(CodeDependency dependency) =>
+    private static string? GetUnknownReason(CodeDependency dependency) =>
         dependency.Unknowns.SingleOrDefault(u => u.What == "strength")?.Reason;
 
     private const string Mongo = "services.AddSingleton<IMongoClient>(_ => new MongoClient(\"mongodb://mongo\"));";
@@ -68,12 +73,12 @@ public sealed class ConnectionUseTests
         "var config = new ProducerConfig { BootstrapServers = \"kafka:9092\" }; config.Acks = Acks.All; services.AddSingleton(_ => new ProducerBuilder<string, string>(config).Build());",
         ""
     )]
-    public async Task A_connection_that_is_only_set_up_is_no_need(string setup, string endpoint)
+    public async Task A_connection_that_is_only_registered_is_not_a_hard_dependency(string setup, string endpoint)
     {
-        var dependency = await Read(Program(setup, endpoint), Context);
+        var dependency = await Read(CreateProgram(setup, endpoint), Context);
         Assert.Equal(
-            (Strength.Unknown, $"'{dependency.Name}' is configured, but the analyzed code never uses it"),
-            (dependency.Strength, Doubt(dependency))
+            (DependencyStrength.Unknown, $"'{dependency.Name}' is configured, but the analyzed code never uses it"),
+            (dependency.Strength, GetUnknownReason(dependency))
         );
     }
 
@@ -152,19 +157,19 @@ public sealed class ConnectionUseTests
             }
             """
     )]
-    public async Task A_connection_that_some_code_can_get_hold_of_is_a_need(string setup, string endpoint, string more)
+    public async Task A_connection_that_some_code_can_obtain_is_a_hard_dependency(string setup, string endpoint, string more)
     {
-        var dependency = await Read(Program(setup, endpoint), more + Context);
-        Assert.Null(Doubt(dependency));
+        var dependency = await Read(CreateProgram(setup, endpoint), more + Context);
+        Assert.Null(GetUnknownReason(dependency));
     }
 
     [Fact]
-    public async Task A_client_made_in_a_class_that_nothing_uses_is_no_need() =>
+    public async Task A_client_created_in_an_unused_class_is_not_a_hard_dependency() =>
         Assert.Equal(
             "the analyzed code never uses 'Dead'",
-            Doubt(
+            GetUnknownReason(
                 await Read(
-                    Program(""),
+                    CreateProgram(""),
                     "class Dead { private readonly MongoClient _client = new(\"mongodb://mongo\"); public object Get() => _client.GetDatabase(\"a\"); }"
                 )
             )
@@ -180,16 +185,16 @@ public sealed class ConnectionUseTests
     public async Task A_use_in_another_project_of_the_process_counts(string sibling, string? doubt)
     {
         using var repository = new Repository()
-            .With("Platform/Platform.csproj", Library)
-            .With(
+            .AddFile("Platform/Platform.csproj", Library)
+            .AddFile(
                 "Platform/Setup.cs",
                 "public static class Setup { public static void AddStore(this IServiceCollection services) => " + Mongo + " }"
             )
-            .With("Orders/Orders.csproj", Library)
-            .With("Orders/Orders.cs", sibling)
-            .With("Other/Other.csproj", Web)
-            .With("Other/Program.cs", Program("", "app.MapGet(\"/\", (IMongoClient c) => c.ToString());"))
-            .With(
+            .AddFile("Orders/Orders.csproj", Library)
+            .AddFile("Orders/Orders.cs", sibling)
+            .AddFile("Other/Other.csproj", Web)
+            .AddFile("Other/Program.cs", CreateProgram("", "app.MapGet(\"/\", (IMongoClient c) => c.ToString());"))
+            .AddFile(
                 "Shop/Shop.csproj",
                 Web.Replace(
                     "</Project>",
@@ -197,21 +202,21 @@ public sealed class ConnectionUseTests
                     StringComparison.Ordinal
                 )
             )
-            .With("Shop/Program.cs", Program("services.AddStore();"));
+            .AddFile("Shop/Program.cs", CreateProgram("services.AddStore();"));
         var dependency = Assert.Single((await repository.ReadAsync()).Projects.SelectMany(p => p.Dependencies));
-        Assert.Equal(("code:Shop/MongoDb", doubt), (dependency.Id, Doubt(dependency)));
+        Assert.Equal(("code:Shop/MongoDb", doubt), (dependency.Id, GetUnknownReason(dependency)));
     }
 
     [Theory]
-    [InlineData("", Strength.Unknown)]
-    [InlineData("app.MapGet(\"/\", (IMongoDatabase d) => d.ToString());", Strength.Hard)]
-    public async Task A_registration_that_does_not_bind_is_no_need_either_where_nothing_uses_it(
+    [InlineData("", DependencyStrength.Unknown)]
+    [InlineData("app.MapGet(\"/\", (IMongoDatabase d) => d.ToString());", DependencyStrength.Hard)]
+    public async Task An_unused_registration_that_does_not_bind_is_not_a_hard_dependency(
         string endpoint,
-        Strength strength
+        DependencyStrength strength
     )
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 Web.Replace(
                     "</Project>",
@@ -219,23 +224,23 @@ public sealed class ConnectionUseTests
                     StringComparison.Ordinal
                 )
             )
-            .With("Program.cs", Program("builder.AddMongoDBClient(\"reviews\");", endpoint));
+            .AddFile("Program.cs", CreateProgram("builder.AddMongoDBClient(\"reviews\");", endpoint));
         var dependency = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies);
-        Assert.Equal(strength == Strength.Unknown, Doubt(dependency) is not null);
+        Assert.Equal(strength == DependencyStrength.Unknown, GetUnknownReason(dependency) is not null);
     }
 
     [Fact]
-    public async Task What_the_start_opens_is_needed_then_although_nothing_uses_it_later()
+    public async Task A_connection_opened_at_startup_is_a_startup_dependency_even_if_unused_later()
     {
         using var repository = new Repository()
-            .With("Shop.csproj", Web)
-            .With(
+            .AddFile("Shop.csproj", Web)
+            .AddFile(
                 "Program.cs",
-                Program("services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"redis\"));")
+                CreateProgram("services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"redis\"));")
             );
         var dependencies = (await repository.ReadAsync()).Projects[0].Dependencies;
         Assert.Equal(
-            [(Phase.Startup, Strength.Hard), (Phase.Request, Strength.Unknown)],
+            [(UsagePhases.Startup, DependencyStrength.Hard), (UsagePhases.Request, DependencyStrength.Unknown)],
             dependencies.OrderBy(d => d.Phase).Select(d => (d.Phase, d.Strength))
         );
     }
@@ -244,13 +249,16 @@ public sealed class ConnectionUseTests
     [InlineData("https://api.other.com/v1", "every analyzed call of 'stripe' uses an absolute URL with another host")]
     [InlineData("https://api.stripe.com/v2", null)]
     [InlineData("v1", null)]
-    public async Task The_own_address_of_a_client_whose_calls_all_go_elsewhere_is_open(string called, string? doubt)
+    public async Task The_base_address_of_a_client_whose_calls_all_go_elsewhere_has_an_unknown_strength(
+        string called,
+        string? doubt
+    )
     {
         using var repository = new Repository()
-            .With("Shop.csproj", Web)
-            .With(
+            .AddFile("Shop.csproj", Web)
+            .AddFile(
                 "Program.cs",
-                Program(
+                CreateProgram(
                     "services.AddHttpClient(\"stripe\", c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));",
                     $"app.MapGet(\"/\", (IHttpClientFactory f) => f.CreateClient(\"stripe\").GetStringAsync(\"{called}\"));"
                 )
@@ -258,6 +266,9 @@ public sealed class ConnectionUseTests
         var own = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d =>
             d.Address.Endpoints is [{ Host: "api.stripe.com" }]
         );
-        Assert.Equal((doubt is null ? Strength.Hard : Strength.Unknown, doubt), (own.Strength, Doubt(own)));
+        Assert.Equal(
+            (doubt is null ? DependencyStrength.Hard : DependencyStrength.Unknown, doubt),
+            (own.Strength, GetUnknownReason(own))
+        );
     }
 }

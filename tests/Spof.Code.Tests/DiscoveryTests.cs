@@ -24,10 +24,10 @@ public sealed class DiscoveryTests
     public async Task A_solution_gives_its_projects_and_names_those_in_other_languages()
     {
         using var repository = new Repository()
-            .With("Shop.sln", Solution)
-            .With("src/A/A.csproj", Library)
-            .With("src/V/V.vbproj", Library)
-            .With("src/F/F.fsproj", Library);
+            .AddFile("Shop.sln", Solution)
+            .AddFile("src/A/A.csproj", Library)
+            .AddFile("src/V/V.vbproj", Library)
+            .AddFile("src/F/F.fsproj", Library);
         var model = await repository.ReadAsync();
         Assert.Equal(["src/A/A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(
@@ -37,10 +37,10 @@ public sealed class DiscoveryTests
     }
 
     [Fact]
-    public async Task A_pipe_in_the_place_of_a_source_is_told_and_not_opened()
+    public async Task A_named_pipe_in_place_of_a_source_file_is_reported_and_not_opened()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no pipes in the file system.");
-        using var repository = new Repository().With("A.csproj", Library).With("Program.cs", "class P;");
+        using var repository = new Repository().AddFile("A.csproj", Library).AddFile("Program.cs", "class P;");
         foreach (var name in (string[])["Pipe.cs", "appsettings.json"])
         {
             System.Diagnostics.Process.Start("mkfifo", repository[name]).WaitForExit();
@@ -60,8 +60,8 @@ public sealed class DiscoveryTests
     public async Task A_slnx_gives_its_projects()
     {
         using var repository = new Repository()
-            .With("Shop.slnx", """<Solution><Folder Name="/src/"><Project Path="src/A/A.csproj" /></Folder></Solution>""")
-            .With("src/A/A.csproj", Library);
+            .AddFile("Shop.slnx", """<Solution><Folder Name="/src/"><Project Path="src/A/A.csproj" /></Folder></Solution>""")
+            .AddFile("src/A/A.csproj", Library);
         var model = await repository.ReadAsync("Shop.slnx");
         Assert.Equal(["src/A/A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Empty(model.Gaps);
@@ -71,10 +71,10 @@ public sealed class DiscoveryTests
     public async Task A_filter_gives_only_the_projects_it_lists()
     {
         using var repository = new Repository()
-            .With("build/Part.slnf", """{ "solution": { "path": "..\\Shop.slnx", "projects": [ "src\\B\\B.csproj" ] } }""")
-            .With("Shop.slnx", """<Solution><Project Path="src/A/A.csproj" /><Project Path="src/B/B.csproj" /></Solution>""")
-            .With("src/A/A.csproj", Library)
-            .With("src/B/B.csproj", Library);
+            .AddFile("build/Part.slnf", """{ "solution": { "path": "..\\Shop.slnx", "projects": [ "src\\B\\B.csproj" ] } }""")
+            .AddFile("Shop.slnx", """<Solution><Project Path="src/A/A.csproj" /><Project Path="src/B/B.csproj" /></Solution>""")
+            .AddFile("src/A/A.csproj", Library)
+            .AddFile("src/B/B.csproj", Library);
         var model = await repository.ReadAsync("build/Part.slnf");
         Assert.Equal(["src/B/B.csproj"], model.Projects.Select(p => p.Path));
     }
@@ -93,9 +93,9 @@ public sealed class DiscoveryTests
     )
     {
         using var repository = new Repository()
-            .With("Part.slnf", filter)
-            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
-            .With("A/A.csproj", Library);
+            .AddFile("Part.slnf", filter)
+            .AddFile("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
+            .AddFile("A/A.csproj", Library);
         var gap = Assert.Single((await repository.ReadAsync("Part.slnf")).Gaps, g => g.IsError);
         Assert.Equal(("Part.slnf", line, reason), (gap.At.Path, gap.At.Line, gap.Reason));
     }
@@ -104,27 +104,27 @@ public sealed class DiscoveryTests
     public async Task Several_solutions_of_a_folder_give_the_union_of_their_projects()
     {
         using var repository = new Repository()
-            .With("One.slnx", """<Solution><Project Path="A/A.csproj" /><Project Path="B/B.csproj" /></Solution>""")
-            .With("Two.slnx", """<Solution><Project Path="B/B.csproj" /><Project Path="C/C.csproj" /></Solution>""")
-            .With("A/A.csproj", Library)
-            .With("B/B.csproj", Library)
-            .With("C/C.csproj", Library);
+            .AddFile("One.slnx", """<Solution><Project Path="A/A.csproj" /><Project Path="B/B.csproj" /></Solution>""")
+            .AddFile("Two.slnx", """<Solution><Project Path="B/B.csproj" /><Project Path="C/C.csproj" /></Solution>""")
+            .AddFile("A/A.csproj", Library)
+            .AddFile("B/B.csproj", Library)
+            .AddFile("C/C.csproj", Library);
         Assert.Equal(["A/A.csproj", "B/B.csproj", "C/C.csproj"], (await repository.ReadAsync()).Projects.Select(p => p.Path));
     }
 
     [Fact]
-    public async Task A_folder_gives_the_projects_of_solutions_below_it_and_those_that_no_solution_lists_each_once()
+    public async Task A_folder_gives_each_project_once_whether_or_not_a_solution_lists_it()
     {
         using var repository = new Repository()
-            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
-            .With("A/A.csproj", Library)
-            .With(
+            .AddFile("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
+            .AddFile("A/A.csproj", Library)
+            .AddFile(
                 "other/Other.slnx",
                 """<Solution><Project Path="src/B/B.csproj" /><Project Path="../A/A.csproj" /></Solution>"""
             )
-            .With("other/src/B/B.csproj", Library)
-            .With("loose/C.csproj", Library)
-            .With("loose/F.fsproj", Library);
+            .AddFile("other/src/B/B.csproj", Library)
+            .AddFile("loose/C.csproj", Library)
+            .AddFile("loose/F.fsproj", Library);
         var model = await repository.ReadAsync();
         Assert.Equal(["A/A.csproj", "loose/C.csproj", "other/src/B/B.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(["Shop.slnx", "other/Other.slnx"], model.Solutions);
@@ -135,35 +135,35 @@ public sealed class DiscoveryTests
     public async Task A_filter_beside_a_solution_adds_nothing()
     {
         using var repository = new Repository()
-            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
-            .With("A/A.csproj", Library)
-            .With("Part.slnf", """{ "solution": { "path": "Shop.slnx", "projects": [ "A/A.csproj" ] } }""");
+            .AddFile("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
+            .AddFile("A/A.csproj", Library)
+            .AddFile("Part.slnf", """{ "solution": { "path": "Shop.slnx", "projects": [ "A/A.csproj" ] } }""");
         var model = await repository.ReadAsync();
         Assert.Equal(["Shop.slnx"], model.Solutions);
         Assert.Equal(["A/A.csproj"], model.Projects.Select(p => p.Path));
     }
 
     [Fact]
-    public async Task A_solution_file_gives_its_projects_with_those_they_reference_and_says_once_what_it_does_not_list()
+    public async Task A_solution_gives_its_projects_and_their_references_and_reports_unlisted_projects_once()
     {
         const string Test =
             """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><IsTestProject>true</IsTestProject></PropertyGroup></Project>""";
         using var repository = new Repository()
-            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
-            .With(
+            .AddFile("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
+            .AddFile(
                 "A/A.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="../B/B.csproj" /></ItemGroup></Project>"""
             )
-            .With("B/B.csproj", Library)
-            .With("A.Tests/A.Tests.csproj", Test)
-            .With("packages/X.1.0.0/X.csproj.nuspec", "")
-            .With("packages/X.1.0.0/content/X.csproj", Library)
-            .With("1/P1.csproj", Library)
-            .With("2/P2.csproj", Library)
-            .With("3/P3.csproj", Library)
-            .With("4/P4.csproj", Library)
-            .With("5/P5.csproj", "<Project")
-            .With("6/P6.csproj", Library);
+            .AddFile("B/B.csproj", Library)
+            .AddFile("A.Tests/A.Tests.csproj", Test)
+            .AddFile("packages/X.1.0.0/X.csproj.nuspec", "")
+            .AddFile("packages/X.1.0.0/content/X.csproj", Library)
+            .AddFile("1/P1.csproj", Library)
+            .AddFile("2/P2.csproj", Library)
+            .AddFile("3/P3.csproj", Library)
+            .AddFile("4/P4.csproj", Library)
+            .AddFile("5/P5.csproj", "<Project")
+            .AddFile("6/P6.csproj", Library);
         var model = await repository.ReadAsync("Shop.slnx");
         Assert.Equal(["A/A.csproj", "B/B.csproj"], model.Projects.Select(p => p.Path));
         var gap = Assert.Single(model.Gaps);
@@ -180,19 +180,19 @@ public sealed class DiscoveryTests
         const string Benchmark =
             """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="BenchmarkDotNet" Version="1.0.0" /></ItemGroup></Project>""";
         using var repository = new Repository()
-            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
-            .With("A/A.csproj", Library)
-            .With("bench/Bench.csproj", Benchmark);
+            .AddFile("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
+            .AddFile("A/A.csproj", Library)
+            .AddFile("bench/Bench.csproj", Benchmark);
         Assert.Empty((await repository.ReadAsync("Shop.slnx")).Gaps);
     }
 
     [Fact]
-    public async Task Projects_of_sibling_systems_with_one_assembly_name_have_ids_of_their_own()
+    public async Task Projects_of_sibling_systems_with_the_same_assembly_name_have_distinct_ids()
     {
         using var repository = new Repository()
-            .With("one/Api/Api.csproj", Library)
-            .With("two/Api/Api.csproj", Library)
-            .With("two/Web/Web.csproj", Library);
+            .AddFile("one/Api/Api.csproj", Library)
+            .AddFile("two/Api/Api.csproj", Library)
+            .AddFile("two/Web/Web.csproj", Library);
         var model = await repository.ReadAsync();
         Assert.Equal(["code:one/Api/Api", "code:two/Api/Api", "code:Web"], model.Projects.Select(p => p.Id));
         Assert.Equal(["Api", "Api", "Web"], model.Projects.Select(p => p.AssemblyName));
@@ -200,30 +200,30 @@ public sealed class DiscoveryTests
     }
 
     [Fact]
-    public async Task Without_a_solution_all_projects_below_the_root_are_read_but_not_those_in_output_or_hidden_folders()
+    public async Task Without_a_solution_all_projects_are_read_except_in_output_or_hidden_folders()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", Library)
-            .With("A/bin/Debug/net10.0/A.dll", "")
-            .With("A/bin/Debug/net10.0/templates/Y.csproj", Library)
-            .With("packages/Some.Library.1.2.3/tools/P.csproj", Library)
-            .With(".hidden/H.csproj", Library)
-            .With("web/node_modules/N.csproj", Library)
-            .With("deep/er/D.csproj", Library);
+            .AddFile("A/A.csproj", Library)
+            .AddFile("A/bin/Debug/net10.0/A.dll", "")
+            .AddFile("A/bin/Debug/net10.0/templates/Y.csproj", Library)
+            .AddFile("packages/Some.Library.1.2.3/tools/P.csproj", Library)
+            .AddFile(".hidden/H.csproj", Library)
+            .AddFile("web/node_modules/N.csproj", Library)
+            .AddFile("deep/er/D.csproj", Library);
         Assert.Equal(["A/A.csproj", "deep/er/D.csproj"], (await repository.ReadAsync()).Projects.Select(p => p.Path));
     }
 
     [Fact]
-    public async Task A_product_may_lie_in_a_folder_that_is_called_as_those_of_tools_are()
+    public async Task A_product_in_a_folder_that_is_named_like_a_tool_folder_is_read()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", Library)
-            .With("packages/shop/Shop.csproj", Library)
-            .With("packages/shop/Program.cs", "class P;")
-            .With("packages/shop/obj/Own.cs", "class O;")
-            .With("bin/Tool.csproj", Library)
-            .With("obj/x/X.csproj", Library)
-            .With("artifacts/Z.csproj", Library);
+            .AddFile("A/A.csproj", Library)
+            .AddFile("packages/shop/Shop.csproj", Library)
+            .AddFile("packages/shop/Program.cs", "class P;")
+            .AddFile("packages/shop/obj/Own.cs", "class O;")
+            .AddFile("bin/Tool.csproj", Library)
+            .AddFile("obj/x/X.csproj", Library)
+            .AddFile("artifacts/Z.csproj", Library);
         var model = await repository.ReadAsync();
         Assert.Equal(
             ["A/A.csproj", "artifacts/Z.csproj", "bin/Tool.csproj", "obj/x/X.csproj", "packages/shop/Shop.csproj"],
@@ -235,14 +235,17 @@ public sealed class DiscoveryTests
     [Fact]
     public async Task Excluded_folders_are_not_read()
     {
-        using var repository = new Repository().With("A/A.csproj", Library).With("samples/S/S.csproj", Library);
+        using var repository = new Repository().AddFile("A/A.csproj", Library).AddFile("samples/S/S.csproj", Library);
         Assert.Equal(["A/A.csproj"], (await repository.ReadAsync(exclude: ["samples/**"])).Projects.Select(p => p.Path));
     }
 
     [Fact]
     public async Task A_project_listed_by_a_solution_that_does_not_exist_is_an_error_gap()
     {
-        using var repository = new Repository().With("Shop.slnx", """<Solution><Project Path="Gone/Gone.csproj" /></Solution>""");
+        using var repository = new Repository().AddFile(
+            "Shop.slnx",
+            """<Solution><Project Path="Gone/Gone.csproj" /></Solution>"""
+        );
         var gap = Assert.Single((await repository.ReadAsync()).Gaps);
         Assert.True(gap.IsError);
         Assert.Equal("Project 'Gone/Gone.csproj' does not exist.", gap.Reason);
@@ -256,7 +259,7 @@ public sealed class DiscoveryTests
     [InlineData("Shop.slnx", """<!DOCTYPE x [<!ENTITY a "b">]><Solution>&a;</Solution>""")]
     public async Task A_broken_solution_is_an_error_gap(string name, string text)
     {
-        using var repository = new Repository().With(name, text);
+        using var repository = new Repository().AddFile(name, text);
         var gap = Assert.Single((await repository.ReadAsync(name)).Gaps);
         Assert.True(gap.IsError);
         Assert.Equal(name, gap.At.Path);
@@ -266,13 +269,13 @@ public sealed class DiscoveryTests
     public async Task Projects_outside_the_root_are_not_followed()
     {
         using var repository = new Repository()
-            .With("Shop.slnx", """<Solution><Project Path="../outside/O.csproj" /><Project Path="A/A.csproj" /></Solution>""")
-            .With(
+            .AddFile("Shop.slnx", """<Solution><Project Path="../outside/O.csproj" /><Project Path="A/A.csproj" /></Solution>""")
+            .AddFile(
                 "A/A.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\..\outside\O.csproj" /><Compile Include="../../outside/O.cs" /></ItemGroup></Project>"""
             )
-            .WithOutside("O.csproj", Library)
-            .WithOutside("O.cs", "class O;");
+            .AddFileOutsideRoot("O.csproj", Library)
+            .AddFileOutsideRoot("O.cs", "class O;");
         var model = await repository.ReadAsync();
         Assert.Equal(["A/A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(0, model.Projects[0].Load.Files);
@@ -280,9 +283,9 @@ public sealed class DiscoveryTests
     }
 
     [Fact]
-    public async Task A_target_outside_the_root_is_refused()
+    public async Task A_target_outside_the_root_is_rejected()
     {
-        using var repository = new Repository().WithOutside("O.csproj", Library);
+        using var repository = new Repository().AddFileOutsideRoot("O.csproj", Library);
         var model = await repository.ReadAsync(Path.Combine(repository.Outside, "O.csproj"));
         Assert.Empty(model.Projects);
         Assert.True(Assert.Single(model.Gaps).IsError);
@@ -292,9 +295,9 @@ public sealed class DiscoveryTests
     public async Task Links_that_leave_the_root_are_not_followed()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", Library)
-            .WithOutside("Secret.cs", "class Secret;")
-            .WithOutside("B/B.csproj", Library);
+            .AddFile("A/A.csproj", Library)
+            .AddFileOutsideRoot("Secret.cs", "class Secret;")
+            .AddFileOutsideRoot("B/B.csproj", Library);
         Directory.CreateSymbolicLink(repository["linked"], Path.Combine(repository.Outside, "B"));
         File.CreateSymbolicLink(repository["A/Secret.cs"], Path.Combine(repository.Outside, "Secret.cs"));
         var model = await repository.ReadAsync();
@@ -305,14 +308,14 @@ public sealed class DiscoveryTests
     [Fact]
     public async Task A_repository_without_projects_is_read_without_a_gap()
     {
-        using var repository = new Repository().With("readme.md", "#");
+        using var repository = new Repository().AddFile("readme.md", "#");
         var model = await repository.ReadAsync();
         Assert.Empty(model.Projects);
         Assert.Empty(model.Gaps);
     }
 
     [Fact]
-    public async Task A_missing_root_is_said_so() =>
+    public async Task A_missing_root_is_reported() =>
         await Assert.ThrowsAsync<DirectoryNotFoundException>(() =>
             new CodeReader().ReadAsync(
                 new CodeReaderOptions { RootPath = Path.Combine(Path.GetTempPath(), "no-such-folder-of-spof") },

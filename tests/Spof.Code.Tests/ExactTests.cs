@@ -5,7 +5,9 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>Reading with the SDK of the user: what it knows better, what it must leave alone, and what happens when it fails.</summary>
+/// <summary>
+/// Tests exact scans, which use the user's SDK: the additional information, the absence of side effects, and SDK failures.
+/// </summary>
 public sealed class ExactTests
 {
     private const string Client = """
@@ -22,7 +24,7 @@ public sealed class ExactTests
 
     private const string Program = "System.Console.WriteLine(new Payments().GetAsync());";
 
-    private static string Project(string body, string frameworks = "<TargetFramework>net10.0</TargetFramework>") =>
+    private static string CreateProject(string body, string frameworks = "<TargetFramework>net10.0</TargetFramework>") =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup><OutputType>Exe</OutputType>{frameworks}<EnableDefaultCompileItems>false</EnableDefaultCompileItems></PropertyGroup>
@@ -31,17 +33,20 @@ public sealed class ExactTests
             </Project>
             """;
 
-    private static Repository OneProject(string project) =>
-        new Repository().With("App/App.csproj", project).With("App/Program.cs", Program).With("App/extra/Payments.cs", Client);
+    private static Repository CreateRepository(string project) =>
+        new Repository()
+            .AddFile("App/App.csproj", project)
+            .AddFile("App/Program.cs", Program)
+            .AddFile("App/extra/Payments.cs", Client);
 
-    private static string[] HostsOf(CodeModel model) =>
+    private static string[] GetHosts(CodeModel model) =>
         [.. model.Projects.SelectMany(p => p.Dependencies).SelectMany(d => d.Address.Endpoints).Select(e => e.Host).Distinct()];
 
     [Fact]
-    public async Task Sources_that_a_target_adds_are_seen_by_the_SDK_alone()
+    public async Task Sources_that_a_target_adds_are_found_only_with_the_SDK()
     {
-        using var repository = OneProject(
-            Project(
+        using var repository = CreateRepository(
+            CreateProject(
                 """
                 <Target Name="AddSources" BeforeTargets="CoreCompile"><ItemGroup><Compile Include="extra/*.cs" /></ItemGroup></Target>
                 """
@@ -52,9 +57,9 @@ public sealed class ExactTests
         var exact = await repository.ReadAsync(isExact: true);
 
         Assert.Equal("source", source.Projects[0].Load.Loader);
-        Assert.Empty(HostsOf(source));
+        Assert.Empty(GetHosts(source));
         Assert.Equal("exact", exact.Projects[0].Load.Loader);
-        Assert.Equal(["api.stripe.com"], HostsOf(exact));
+        Assert.Equal(["api.stripe.com"], GetHosts(exact));
         Assert.Equal("App/extra/Payments.cs", exact.Projects[0].Dependencies[0].Evidence[0].At.Path);
         Assert.Empty(exact.Gaps);
     }
@@ -62,8 +67,8 @@ public sealed class ExactTests
     [Fact]
     public async Task Projects_for_several_frameworks_are_read_for_the_most_capable_one()
     {
-        using var repository = OneProject(
-            Project(
+        using var repository = CreateRepository(
+            CreateProject(
                 """<ItemGroup Condition="$([MSBuild]::GetTargetFrameworkVersion('$(TargetFramework)')) == '10.0'"><Compile Include="extra/*.cs" /></ItemGroup>""",
                 "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"
             )
@@ -72,14 +77,14 @@ public sealed class ExactTests
         var exact = await repository.ReadAsync(isExact: true);
 
         Assert.Equal("exact", exact.Projects[0].Load.Loader);
-        Assert.Equal(["api.stripe.com"], HostsOf(exact));
+        Assert.Equal(["api.stripe.com"], GetHosts(exact));
     }
 
     [Fact]
-    public async Task A_project_that_the_SDK_cannot_evaluate_is_named_and_read_from_source_and_the_others_go_on()
+    public async Task A_project_that_the_SDK_cannot_evaluate_is_reported_and_read_from_source_without_affecting_others()
     {
-        using var repository = OneProject(Project("""<ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>"""))
-            .With(
+        using var repository = CreateRepository(CreateProject("""<ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>"""))
+            .AddFile(
                 "Broken/Broken.csproj",
                 """
                 <Project Sdk="No.Such.Sdk/1.0">
@@ -87,7 +92,7 @@ public sealed class ExactTests
                 </Project>
                 """
             )
-            .With("Broken/Payments.cs", Client);
+            .AddFile("Broken/Payments.cs", Client);
 
         var exact = await repository.ReadAsync(isExact: true);
 
@@ -103,13 +108,13 @@ public sealed class ExactTests
     }
 
     [Fact]
-    public async Task A_referenced_project_takes_part_as_source_although_it_was_never_built()
+    public async Task A_referenced_project_is_read_from_source_even_if_it_was_never_built()
     {
-        using var repository = OneProject(
-                Project("""<ItemGroup><ProjectReference Include="../Library/Library.csproj" /></ItemGroup>""")
+        using var repository = CreateRepository(
+                CreateProject("""<ItemGroup><ProjectReference Include="../Library/Library.csproj" /></ItemGroup>""")
             )
-            .With("App/Program.cs", "System.Console.WriteLine(new Payments().GetAsync());")
-            .With(
+            .AddFile("App/Program.cs", "System.Console.WriteLine(new Payments().GetAsync());")
+            .AddFile(
                 "Library/Library.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
@@ -117,27 +122,27 @@ public sealed class ExactTests
                 </Project>
                 """
             )
-            .With("Library/Payments.cs", Client);
+            .AddFile("Library/Payments.cs", Client);
 
         var exact = await repository.ReadAsync(isExact: true);
 
         Assert.Equal(["Library/Library.csproj"], exact.Projects.Single(p => p.AssemblyName == "App").References);
-        Assert.Equal(["api.stripe.com"], HostsOf(exact));
+        Assert.Equal(["api.stripe.com"], GetHosts(exact));
         Assert.All(exact.Projects, p => Assert.Equal("exact", p.Load.Loader));
     }
 
     [Fact]
     public async Task Nothing_in_the_repository_is_written_and_reading_from_source_runs_no_target()
     {
-        using var repository = OneProject(
-            Project(
+        using var repository = CreateRepository(
+            CreateProject(
                 """
                 <ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>
                 <Target Name="Mark" BeforeTargets="CoreCompile"><WriteLinesToFile File="$(MSBuildProjectDirectory)/../../ran.txt" Lines="ran" /></Target>
                 """
             )
         );
-        var before = Snapshot(repository.Root);
+        var before = TakeSnapshot(repository.Root);
         var mark = Path.Combine(repository.Root, "..", "ran.txt");
 
         await repository.ReadAsync();
@@ -145,28 +150,28 @@ public sealed class ExactTests
         await repository.ReadAsync(isExact: true);
 
         Assert.True(File.Exists(mark));
-        Assert.Equal(before, Snapshot(repository.Root));
+        Assert.Equal(before, TakeSnapshot(repository.Root));
     }
 
     [Fact]
-    public async Task Paths_with_characters_that_mean_something_to_the_build_are_evaluated()
+    public async Task Paths_with_MSBuild_special_characters_are_evaluated()
     {
         using var repository = new Repository()
-            .With("a (b) 'c' & d;e/App.csproj", Project("""<ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>"""))
-            .With("a (b) 'c' & d;e/Program.cs", Program)
-            .With("a (b) 'c' & d;e/extra/Payments.cs", Client);
+            .AddFile("a (b) 'c' & d;e/App.csproj", CreateProject("""<ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>"""))
+            .AddFile("a (b) 'c' & d;e/Program.cs", Program)
+            .AddFile("a (b) 'c' & d;e/extra/Payments.cs", Client);
 
         var source = await repository.ReadAsync();
         var exact = await repository.ReadAsync(isExact: true);
 
-        Assert.Equal(HostsOf(source), HostsOf(exact));
+        Assert.Equal(GetHosts(source), GetHosts(exact));
     }
 
     [Fact]
-    public async Task A_log_of_a_build_tells_what_was_compiled()
+    public async Task A_build_log_specifies_what_was_compiled()
     {
-        using var repository = OneProject(
-            Project(
+        using var repository = CreateRepository(
+            CreateProject(
                 """
                 <Target Name="AddSources" BeforeTargets="CoreCompile"><ItemGroup><Compile Include="extra/*.cs" /></ItemGroup></Target>
                 """
@@ -175,7 +180,7 @@ public sealed class ExactTests
         var log = Path.Combine(repository.Root, "..", "build.binlog");
         using (
             var build = Process.Start(
-                SdkLocation.DotnetHost(),
+                SdkLocation.GetDotnetHostPath(),
                 ["build", repository["App/App.csproj"], $"-bl:{log}", "-v:q", "-nodeReuse:false", "-p:UseSharedCompilation=false"]
             )
         )
@@ -187,16 +192,16 @@ public sealed class ExactTests
         var read = await repository.ReadAsync(binaryLog: log);
 
         Assert.Equal("binlog", read.Projects[0].Load.Loader);
-        Assert.Equal(["api.stripe.com"], HostsOf(read));
+        Assert.Equal(["api.stripe.com"], GetHosts(read));
         Assert.Empty(read.Gaps);
     }
 
     [Theory]
     [InlineData("no log at all", "the file is not a readable binary log")]
     [InlineData("", "the file is not a readable binary log")]
-    public async Task A_file_that_is_no_log_is_an_error(string content, string message)
+    public async Task A_file_that_is_not_a_build_log_is_an_error(string content, string message)
     {
-        using var repository = OneProject(Project("")).With("build.binlog", content);
+        using var repository = CreateRepository(CreateProject("")).AddFile("build.binlog", content);
 
         var error = await Assert.ThrowsAsync<InvalidDataException>(() =>
             repository.ReadAsync(binaryLog: repository["build.binlog"])
@@ -205,7 +210,7 @@ public sealed class ExactTests
         Assert.Equal(message, error.Message);
     }
 
-    private static string[] Snapshot(string folder) =>
+    private static string[] TakeSnapshot(string folder) =>
         [
             .. Directory
                 .EnumerateFileSystemEntries(folder, "*", SearchOption.AllDirectories)

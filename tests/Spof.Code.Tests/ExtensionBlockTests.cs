@@ -3,18 +3,18 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>The <c>extension</c> blocks of C# 14, which the compiler of the analyzer tests does not know.</summary>
+/// <summary>Tests C# 14 <c>extension</c> blocks, which the compiler of the analyzer tests does not support.</summary>
 public sealed class ExtensionBlockTests
 {
     [Fact]
     public async Task A_client_in_an_extension_block_is_named_after_the_class_around_it()
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
-            .With(
+            .AddFile(
                 "Program.cs",
                 """
                 await "a".ChargeAsync();
@@ -41,11 +41,11 @@ public sealed class ExtensionBlockTests
     public async Task The_caller_of_an_extension_member_supplies_its_address_and_handler(string call)
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
-            .With(
+            .AddFile(
                 "Program.cs",
                 $$"""
                 try { await {{call}}; } catch (HttpRequestException) { }
@@ -63,6 +63,6 @@ public sealed class ExtensionBlockTests
         var dependency = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies);
 
         Assert.Equal("rates.acme.com", Assert.Single(dependency.Address.Endpoints).Host);
-        Assert.Equal(Strength.Soft, dependency.Strength);
+        Assert.Equal(DependencyStrength.Soft, dependency.Strength);
     }
 }

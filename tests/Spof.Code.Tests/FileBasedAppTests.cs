@@ -14,13 +14,13 @@ public sealed class FileBasedAppTests
     public async Task Directives_define_the_project()
     {
         using var repository = new Repository()
-            .With("lib/Lib.csproj", Library)
-            .With(
+            .AddFile("lib/Lib.csproj", Library)
+            .AddFile(
                 "parts/Prices.cs",
                 """static class Prices { public static Task<string> GetAsync() => new HttpClient().GetStringAsync("https://api.stripe.com/v1"); }"""
             )
-            .With("neighbor.cs", "this is not compiled")
-            .With(
+            .AddFile("neighbor.cs", "this is not compiled")
+            .AddFile(
                 "shop.cs",
                 """
                 #!/usr/bin/env dotnet
@@ -54,7 +54,7 @@ public sealed class FileBasedAppTests
     [InlineData("lib/scripts/tool.cs", "#:package Npgsql@10.0.3")]
     public async Task Other_files_are_not_apps(string path, string text)
     {
-        using var repository = new Repository().With("lib/Lib.csproj", Library).With(path, text);
+        using var repository = new Repository().AddFile("lib/Lib.csproj", Library).AddFile(path, text);
         Assert.Equal("lib/Lib.csproj", Assert.Single((await repository.ReadAsync()).Projects).Path);
     }
 
@@ -64,7 +64,7 @@ public sealed class FileBasedAppTests
     [InlineData("#:sdk Acme.Sdk@1.0.0", "SDK 'Acme.Sdk' is not a .NET SDK")]
     public async Task A_directive_that_is_not_understood_is_a_gap_on_its_line(string directive, string reason)
     {
-        using var repository = new Repository().With("tool.cs", $"// A tool.\n\n{directive}\nreturn 0;");
+        using var repository = new Repository().AddFile("tool.cs", $"// A tool.\n\n{directive}\nreturn 0;");
         Assert.Contains((await repository.ReadAsync()).Gaps, g =>
             g.At.Line == 3 && g.Reason.StartsWith(reason, StringComparison.Ordinal)
         );

@@ -5,26 +5,26 @@ using Spof.Model.Json;
 
 namespace Spof.Code.Tests;
 
-/// <summary>The sample was never restored and its obj folders are absent: what is read must be as complete as if it were.</summary>
+/// <summary>Tests that the sample is read completely although it was never restored and has no obj folders.</summary>
 public sealed class FragileShopTests
 {
-    private static Repository Copy(string name = "FragileShop")
+    private static Repository CopySample(string name = "FragileShop")
     {
         var repository = new Repository();
-        var sample = Sample(name);
+        var sample = GetSamplePath(name);
         foreach (var file in Directory.EnumerateFiles(sample, "*", SearchOption.AllDirectories))
         {
             var relative = Path.GetRelativePath(sample, file);
             if (!relative.Split(Path.DirectorySeparatorChar).Any(s => s is "obj" or "bin"))
             {
-                repository.With(relative, File.ReadAllText(file));
+                repository.AddFile(relative, File.ReadAllText(file));
             }
         }
 
         return repository;
     }
 
-    private static string Sample(string name)
+    private static string GetSamplePath(string name)
     {
         for (var folder = AppContext.BaseDirectory; folder is not null; folder = Path.GetDirectoryName(folder))
         {
@@ -40,7 +40,7 @@ public sealed class FragileShopTests
     [Fact]
     public async Task All_projects_are_read_from_their_source_alone()
     {
-        using var repository = Copy();
+        using var repository = CopySample();
         var model = await repository.ReadAsync();
         Assert.Equal(["Catalogue", "Inventory", "Notifier", "Orders", "Storefront"], model.Projects.Select(p => p.AssemblyName));
         Assert.Equal(
@@ -60,18 +60,18 @@ public sealed class FragileShopTests
     [InlineData("Storefront")]
     public void A_project_compiles_without_an_error(string name)
     {
-        using var repository = Copy();
-        Assert.Empty(repository.Compile($"src/{name}/{name}.csproj").Errors());
+        using var repository = CopySample();
+        Assert.Empty(repository.Compile($"src/{name}/{name}.csproj").GetErrors());
     }
 
     [Fact]
-    public async Task Clients_keep_their_address_strength_and_place()
+    public async Task Clients_keep_their_address_strength_and_location()
     {
-        using var repository = Copy();
+        using var repository = CopySample();
         var model = await repository.ReadAsync();
         var clients = model
             .Projects.SelectMany(p => p.Dependencies)
-            .Where(d => d.Technology == Technology.Http)
+            .Where(d => d.Technology == TechnologyIds.Http)
             .ToDictionary(d => d.Id);
         Assert.Equal(
             [
@@ -86,7 +86,7 @@ public sealed class FragileShopTests
         Assert.Equal("Services:Inventory", clients["code:Orders/InventoryClient"].Address.Key);
         Assert.Equal("Orders:BaseUrl", clients["code:Storefront/OrdersClient"].Address.Key);
         Assert.Equal(
-            [Strength.Hard, Strength.Hard, Strength.Soft, Strength.Soft],
+            [DependencyStrength.Hard, DependencyStrength.Hard, DependencyStrength.Soft, DependencyStrength.Soft],
             clients.OrderBy(c => c.Key, StringComparer.Ordinal).Select(c => c.Value.Strength)
         );
         Assert.Equal("src/Orders/Program.cs", clients["code:Orders/StripePayments"].Evidence[0].At.Path);
@@ -95,19 +95,19 @@ public sealed class FragileShopTests
     [Fact]
     public async Task Carts_in_memory_are_found()
     {
-        using var repository = Copy();
+        using var repository = CopySample();
         var state = Assert.Single((await repository.ReadAsync()).Projects.SelectMany(p => p.State));
         Assert.Equal(("code:Storefront/CartStore", "CartStore._carts", true), (state.Id, state.Name, state.IsCritical));
     }
 
-    /// <summary>Where all packages lie in the folder of this machine, and where none does.</summary>
+    /// <summary>Compares a local package folder that has all packages with one that has none.</summary>
     [Theory]
     [InlineData("FragileShop")]
     [InlineData("ResilientShop")]
-    public async Task The_same_is_read_with_and_without_a_restore(string sample)
+    public async Task The_result_is_the_same_with_and_without_a_restore(string sample)
     {
-        using var unrestored = Copy(sample);
-        using var restored = Copy(sample).WithRestored();
+        using var unrestored = CopySample(sample);
+        using var restored = CopySample(sample).AddRestoredPackages();
         var (without, with) = (await unrestored.ReadAsync(), await restored.ReadAsync());
         Assert.All(without.Projects, p => Assert.Equal(0, p.Load.PackagesResolved));
         Assert.All(with.Projects, p => Assert.Empty(p.Load.PackagesStubbed));

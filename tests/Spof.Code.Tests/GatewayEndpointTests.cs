@@ -3,7 +3,7 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>What a program that forwards requests answers itself, and what it needs for that alone.</summary>
+/// <summary>Tests the endpoints that a gateway handles itself, and the dependencies that only they have.</summary>
 public sealed class GatewayEndpointTests
 {
     private const string Project = """
@@ -25,9 +25,9 @@ public sealed class GatewayEndpointTests
     private static async Task<CodeProject> Read(string endpoints, string more = "", string forwarding = "app.MapReverseProxy();")
     {
         using var repository = new Repository()
-            .With("Gw.csproj", Project)
-            .With("More.cs", more)
-            .With(
+            .AddFile("Gw.csproj", Project)
+            .AddFile("More.cs", more)
+            .AddFile(
                 "Program.cs",
                 $"""
                 var builder = WebApplication.CreateBuilder(args);
@@ -48,7 +48,7 @@ public sealed class GatewayEndpointTests
         ""
     )]
     [InlineData("app.MapControllers();", Controller)]
-    public async Task What_only_its_endpoints_use_is_theirs(string endpoints, string more)
+    public async Task A_dependency_that_only_local_endpoints_use_belongs_to_them(string endpoints, string more)
     {
         var project = await Read(endpoints, more);
 
@@ -66,7 +66,7 @@ public sealed class GatewayEndpointTests
         "app.MapReverseProxy(p => p.Use((c, next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>(); return next(c); }));",
         ""
     )]
-    public async Task What_other_code_uses_too_may_be_needed_to_forward(string middleware, string more) =>
+    public async Task A_dependency_that_other_code_also_uses_may_be_required_for_forwarding(string middleware, string more) =>
         Assert.False(Assert.Single((await Read(Quote + middleware, more)).Dependencies).IsOfOwnEndpoints);
 
     [Theory]
@@ -74,7 +74,7 @@ public sealed class GatewayEndpointTests
     [InlineData("app.MapGet(\"/healthz\", () => \"ok\");", "app.MapReverseProxy();")]
     [InlineData("if (app.Environment.IsDevelopment()) { app.MapGet(\"/debug\", () => \"ok\"); }", "app.MapReverseProxy();")]
     [InlineData(Quote, "")]
-    public async Task Probes_development_and_programs_that_forward_nothing_have_no_endpoint_beside_routes(
+    public async Task Probes_development_endpoints_and_non_gateways_yield_no_local_gateway_endpoint(
         string endpoints,
         string forwarding
     ) => Assert.Null((await Read(endpoints, "", forwarding)).OwnEndpoint);

@@ -52,12 +52,12 @@ public sealed class LibraryModelTests
     private static Repository CreateShop(bool isRestored = true, string? program = null, string package = Package)
     {
         var shop = new Repository()
-            .With(
+            .AddFile(
                 "Shop/Shop.csproj",
                 CreateProject($"""<ItemGroup><PackageReference Include="{package}" Version="1.22.0" /></ItemGroup>""")
             )
-            .With("Shop/Program.cs", program ?? ModelsPage.TemporalProgram);
-        return isRestored ? shop.WithPackage(Package, "1.22.0", FakeSdk) : shop;
+            .AddFile("Shop/Program.cs", program ?? ModelsPage.TemporalProgram);
+        return isRestored ? shop.AddPackage(Package, "1.22.0", FakeSdk) : shop;
     }
 
     private static string CreateProject(string content) =>
@@ -81,7 +81,9 @@ public sealed class LibraryModelTests
     private static string ListRequired(CodeModel model, Func<ProgramEntry, bool> isEntry)
     {
         var project = model.Projects.Single(candidate => !candidate.Entries.IsEmpty);
-        var required = Assert.Single(project.Entries, entry => isEntry(entry)).Needs.Where(need => need.Level == NeedLevel.Hard);
+        var required = Assert
+            .Single(project.Entries, entry => isEntry(entry))
+            .Needs.Where(need => need.Level == DependencyImpact.Hard);
         return string.Join(
             ' ',
             required
@@ -106,7 +108,7 @@ public sealed class LibraryModelTests
     [InlineData(false)]
     public async Task Only_the_route_that_calls_the_client_requires_its_server(bool isRestored)
     {
-        using var shop = CreateShop(isRestored).With(Catalogue, ModelsPage.TemporalModel);
+        using var shop = CreateShop(isRestored).AddFile(Catalogue, ModelsPage.TemporalModel);
 
         var model = await shop.ReadAsync();
 
@@ -121,17 +123,17 @@ public sealed class LibraryModelTests
     public async Task A_model_applies_to_a_library_whose_source_is_in_the_solution()
     {
         using var shop = new Repository()
-            .With(
+            .AddFile(
                 "Temporalio/Temporalio.csproj",
                 CreateProject("""<PropertyGroup><OutputType>Library</OutputType></PropertyGroup>""")
             )
-            .With("Temporalio/Sdk.cs", FakeSdk)
-            .With(
+            .AddFile("Temporalio/Sdk.cs", FakeSdk)
+            .AddFile(
                 "Shop/Shop.csproj",
                 CreateProject("""<ItemGroup><ProjectReference Include="../Temporalio/Temporalio.csproj" /></ItemGroup>""")
             )
-            .With("Shop/Program.cs", ModelsPage.TemporalProgram)
-            .With(Catalogue, ModelsPage.TemporalModel);
+            .AddFile("Shop/Program.cs", ModelsPage.TemporalProgram)
+            .AddFile(Catalogue, ModelsPage.TemporalModel);
 
         var model = await shop.ReadAsync();
 
@@ -150,7 +152,7 @@ public sealed class LibraryModelTests
     {
         options = options.Replace("ADDRESS", """builder.Configuration["Workflows"]""", StringComparison.Ordinal);
         var program = ReplaceRegistration($"AddSingleton<ITemporalClient>(_ => TemporalClient.CreateLazy({options}))");
-        using var shop = CreateShop(isRestored, program).With(Catalogue, ModelsPage.TemporalModel);
+        using var shop = CreateShop(isRestored, program).AddFile(Catalogue, ModelsPage.TemporalModel);
 
         var model = await shop.ReadAsync();
 
@@ -164,7 +166,7 @@ public sealed class LibraryModelTests
     public async Task Rules_use_the_model(string address, int findings)
     {
         using var shop = CreateShop(program: ReplaceRegistration($"AddTemporalClient(\"{address}\")"))
-            .With(Catalogue, ModelsPage.TemporalModel);
+            .AddFile(Catalogue, ModelsPage.TemporalModel);
 
         Assert.Equal(findings, (await shop.ReadAsync()).Findings.Count(finding => finding.RuleId == "SPOF1002"));
     }
@@ -172,7 +174,7 @@ public sealed class LibraryModelTests
     [Fact]
     public async Task A_package_can_ship_its_own_model()
     {
-        using var shop = CreateShop().WithPackageFile(PackageCatalogue, ModelsPage.TemporalModel);
+        using var shop = CreateShop().AddPackageFile(PackageCatalogue, ModelsPage.TemporalModel);
 
         var model = await shop.ReadAsync();
 
@@ -181,9 +183,9 @@ public sealed class LibraryModelTests
     }
 
     [Fact]
-    public async Task Deployment_models_of_a_package_are_passed_on_also_from_the_cache()
+    public async Task Deployment_models_of_a_package_are_returned_even_from_the_cache()
     {
-        using var shop = CreateShop().WithPackageFile(PackageCatalogue, ModelsPage.OperatorModel);
+        using var shop = CreateShop().AddPackageFile(PackageCatalogue, ModelsPage.OperatorModel);
 
         for (var run = 0; run < 2; run++)
         {
@@ -195,7 +197,7 @@ public sealed class LibraryModelTests
     [Fact]
     public async Task A_model_of_another_folder_does_not_apply()
     {
-        using var shop = CreateShop().With("Other/" + Catalogue, ModelsPage.TemporalModel);
+        using var shop = CreateShop().AddFile("Other/" + Catalogue, ModelsPage.TemporalModel);
 
         Assert.Null(FindTemporal(await shop.ReadAsync()));
     }
@@ -208,7 +210,7 @@ public sealed class LibraryModelTests
             "\"libraries\": [\n{ \"server\": \"Postgres\" },",
             StringComparison.Ordinal
         );
-        using var shop = CreateShop().With(Catalogue, text);
+        using var shop = CreateShop().AddFile(Catalogue, text);
 
         var model = await shop.ReadAsync();
 
@@ -223,10 +225,10 @@ public sealed class LibraryModelTests
     {
         const string Job =
             """{ "libraries": [{ "entryPoints": { "attribute": "Temporalio.Activities.ActivityAttribute", "kind": "job" } }] }""";
-        using var shop = CreateShop().With(Catalogue, Job);
+        using var shop = CreateShop().AddFile(Catalogue, Job);
         Assert.Contains((await shop.ReadAsync(cache: shop.Outside)).Projects[0].Entries, entry => entry.Kind == EntryKind.Job);
 
-        shop.With(Catalogue, Job.Replace("job", "consumer", StringComparison.Ordinal));
+        shop.AddFile(Catalogue, Job.Replace("job", "consumer", StringComparison.Ordinal));
 
         Assert.DoesNotContain((await shop.ReadAsync(cache: shop.Outside)).Projects[0].Entries, entry =>
             entry.Kind == EntryKind.Job
@@ -238,7 +240,7 @@ public sealed class LibraryModelTests
     [InlineData(false)]
     public async Task An_activity_requires_the_server_and_what_it_calls(bool isRestored)
     {
-        using var shop = CreateShop(isRestored).With(Catalogue, ModelsPage.TemporalModel);
+        using var shop = CreateShop(isRestored).AddFile(Catalogue, ModelsPage.TemporalModel);
 
         Assert.Equal("http temporal", ListRequired(await shop.ReadAsync(), entry => entry.Kind == EntryKind.Consumer));
     }
@@ -255,7 +257,7 @@ public sealed class LibraryModelTests
             StringComparison.Ordinal
         );
         var text = ModelsPage.TemporalModel.Replace(", \"Temporalio.Exceptions.RpcException\"", "", StringComparison.Ordinal);
-        using var shop = CreateShop(program: program).With(Catalogue, text);
+        using var shop = CreateShop(program: program).AddFile(Catalogue, text);
 
         Assert.Equal(required, ListRequired(await shop.ReadAsync(), IsOrderRoute));
     }

@@ -26,7 +26,7 @@ public sealed class MappingTests
         path: "src/C.cs"
     );
 
-    private static Location At(string text)
+    private static Location CreateLocation(string text)
     {
         var literal = Tree.GetRoot()
             .DescendantNodes()
@@ -35,79 +35,88 @@ public sealed class MappingTests
         return literal.GetLocation();
     }
 
-    private static AddressFact Literal(string text) =>
+    private static AddressFact CreateLiteralAddress(string text) =>
         new()
         {
             Source = AddressSource.Literal,
             Text = text,
-            Location = At("stripe"),
+            Location = CreateLocation("stripe"),
         };
 
-    private static CallSite Call(CallOutcome outcome, bool isUnsafe = false, AddressFact? address = null) =>
-        new("GetAsync", isUnsafe, outcome, IsPiped: false, address, At("stripe"));
+    private static ClientCallSite CreateCallSite(CallOutcome outcome, bool isUnsafe = false, AddressFact? address = null) =>
+        new("GetAsync", isUnsafe, outcome, IsInResiliencePipeline: false, address, CreateLocation("stripe"));
 
-    private static ClientFact Client(AddressFact address, ResilienceFact resilience, params CallSite[] calls) =>
+    private static ClientFact CreateClient(AddressFact address, ResilienceFact resilience, params ClientCallSite[] calls) =>
         new()
         {
             Name = "Payments",
             Kind = ClientKind.Typed,
             Address = address,
             Resilience = resilience,
-            Location = At("stripe"),
+            Location = CreateLocation("stripe"),
             Calls = calls,
         };
 
-    private static CodeDependency Only(ClientFact client) =>
-        Assert.Single(ClientMap.ToDependencies(client, "Shop", ProjectKind.Web)).Dependency;
+    private static CodeDependency MapSingleDependency(ClientFact client) =>
+        Assert.Single(ClientMapper.ToDependencies(client, "Shop", ProjectKind.Web)).Dependency;
 
     [Theory]
-    [InlineData(Strength.Unknown)]
-    [InlineData(Strength.Hard, CallOutcome.Propagates)]
-    [InlineData(Strength.Hard, CallOutcome.Rethrows)]
-    [InlineData(Strength.Hard, CallOutcome.Substitutes, CallOutcome.Propagates)]
-    [InlineData(Strength.Soft, CallOutcome.Substitutes, CallOutcome.Substitutes)]
-    internal void Strength_follows_from_what_calls_do_when_they_fail(Strength strength, params CallOutcome[] outcomes) =>
+    [InlineData(DependencyStrength.Unknown)]
+    [InlineData(DependencyStrength.Hard, CallOutcome.Propagates)]
+    [InlineData(DependencyStrength.Hard, CallOutcome.Rethrows)]
+    [InlineData(DependencyStrength.Hard, CallOutcome.Substitutes, CallOutcome.Propagates)]
+    [InlineData(DependencyStrength.Soft, CallOutcome.Substitutes, CallOutcome.Substitutes)]
+    internal void Strength_follows_from_what_calls_do_when_they_fail(
+        DependencyStrength strength,
+        params CallOutcome[] outcomes
+    ) =>
         Assert.Equal(
             strength,
-            Only(Client(Literal("https://api.stripe.com"), ResilienceFact.Nothing, [.. outcomes.Select(o => Call(o))])).Strength
+            MapSingleDependency(
+                CreateClient(
+                    CreateLiteralAddress("https://api.stripe.com"),
+                    ResilienceFact.None,
+                    [.. outcomes.Select(o => CreateCallSite(o))]
+                )
+            ).Strength
         );
 
     [Fact]
-    public void A_fallback_strategy_may_ask_another_host_so_it_is_neither_hard_nor_soft()
+    public void A_fallback_strategy_may_call_another_host_so_it_is_neither_hard_nor_soft()
     {
-        var dependency = Only(
-            Client(
-                Literal("https://api.stripe.com"),
-                ResilienceFact.Nothing with
+        var dependency = MapSingleDependency(
+            CreateClient(
+                CreateLiteralAddress("https://api.stripe.com"),
+                ResilienceFact.None with
                 {
                     HasFallback = true,
                 },
-                Call(CallOutcome.Propagates)
+                CreateCallSite(CallOutcome.Propagates)
             )
         );
-        Assert.Equal(Strength.Unknown, dependency.Strength);
+        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
         Assert.Contains("fallback", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_client_carries_address_access_and_resilience()
     {
-        var fact = Client(
-            Literal("https://api.stripe.com/v1"),
+        var fact = CreateClient(
+            CreateLiteralAddress("https://api.stripe.com/v1"),
             new ResilienceFact
             {
                 HasRetry = true,
                 Retries = 3,
                 HasFallback = false,
             },
-            Call(CallOutcome.Propagates)
+            CreateCallSite(CallOutcome.Propagates)
         ) with
         {
             TimeoutSeconds = 8,
         };
-        var dependency = Only(fact);
+        var dependency = MapSingleDependency(fact);
         Assert.Equal(
-            ("code:Shop/Payments", Technology.Http, AddressOrigin.Literal),
+            ("code:Shop/Payments", TechnologyIds.Http, AddressOrigin.Literal),
             (dependency.Id, dependency.Technology, dependency.Address.Origin)
         );
         Assert.Equal(
@@ -126,20 +135,23 @@ public sealed class MappingTests
                 dependency.Resilience.TimeoutSeconds
             )
         );
-        Assert.Equal(Access.Read, dependency.Access);
-        Assert.Equal(Access.Both, Only(fact with { Calls = [Call(CallOutcome.Propagates, isUnsafe: true)] }).Access);
+        Assert.Equal(AccessModes.Read, dependency.Access);
+        Assert.Equal(
+            AccessModes.Both,
+            MapSingleDependency(fact with { Calls = [CreateCallSite(CallOutcome.Propagates, isUnsafe: true)] }).Access
+        );
     }
 
     [Fact]
-    public void Calls_to_another_host_are_a_dependency_of_their_own()
+    public void Calls_to_another_host_are_a_separate_dependency()
     {
-        var dependencies = ClientMap
+        var dependencies = ClientMapper
             .ToDependencies(
-                Client(
-                    Literal("https://api.stripe.com"),
-                    ResilienceFact.Nothing,
-                    Call(CallOutcome.Propagates),
-                    Call(CallOutcome.Substitutes, address: Literal("https://rates.acme.example/today"))
+                CreateClient(
+                    CreateLiteralAddress("https://api.stripe.com"),
+                    ResilienceFact.None,
+                    CreateCallSite(CallOutcome.Propagates),
+                    CreateCallSite(CallOutcome.Substitutes, address: CreateLiteralAddress("https://rates.acme.example/today"))
                 ),
                 "Shop",
                 ProjectKind.Web
@@ -147,53 +159,56 @@ public sealed class MappingTests
             .Select(d => d.Dependency)
             .ToArray();
         Assert.Equal(
-            [("code:Shop/Payments", Strength.Hard), ("code:Shop/Payments@https://rates.acme.example", Strength.Soft)],
+            [
+                ("code:Shop/Payments", DependencyStrength.Hard),
+                ("code:Shop/Payments@https://rates.acme.example", DependencyStrength.Soft),
+            ],
             dependencies.Select(d => (d.Id, d.Strength))
         );
     }
 
     [Fact]
-    public void The_access_of_a_hard_need_is_that_of_the_calls_that_need_it()
+    public void The_access_mode_of_a_hard_dependency_comes_from_the_calls_that_require_it()
     {
-        var dependency = Only(
-            Client(
-                Literal("https://api.stripe.com"),
-                ResilienceFact.Nothing,
-                Call(CallOutcome.Propagates),
-                Call(CallOutcome.Substitutes, isUnsafe: true)
+        var dependency = MapSingleDependency(
+            CreateClient(
+                CreateLiteralAddress("https://api.stripe.com"),
+                ResilienceFact.None,
+                CreateCallSite(CallOutcome.Propagates),
+                CreateCallSite(CallOutcome.Substitutes, isUnsafe: true)
             )
         );
-        Assert.Equal((Strength.Hard, Access.Read), (dependency.Strength, dependency.Access));
+        Assert.Equal((DependencyStrength.Hard, AccessModes.Read), (dependency.Strength, dependency.Access));
         Assert.Equal(
-            Access.Both,
-            Only(
-                Client(
-                    Literal("https://api.stripe.com"),
-                    ResilienceFact.Nothing,
-                    Call(CallOutcome.Substitutes),
-                    Call(CallOutcome.Propagates, isUnsafe: true)
+            AccessModes.Both,
+            MapSingleDependency(
+                CreateClient(
+                    CreateLiteralAddress("https://api.stripe.com"),
+                    ResilienceFact.None,
+                    CreateCallSite(CallOutcome.Substitutes),
+                    CreateCallSite(CallOutcome.Propagates, isUnsafe: true)
                 )
             ).Access
         );
         Assert.Equal(
-            Access.Both,
-            Only(
-                Client(
-                    Literal("https://api.stripe.com"),
-                    ResilienceFact.Nothing,
-                    Call(CallOutcome.Substitutes),
-                    Call(CallOutcome.Substitutes, isUnsafe: true)
+            AccessModes.Both,
+            MapSingleDependency(
+                CreateClient(
+                    CreateLiteralAddress("https://api.stripe.com"),
+                    ResilienceFact.None,
+                    CreateCallSite(CallOutcome.Substitutes),
+                    CreateCallSite(CallOutcome.Substitutes, isUnsafe: true)
                 )
             ).Access
         );
     }
 
     [Fact]
-    public void What_only_runs_in_development_is_no_dependency()
+    public void Code_that_runs_only_in_development_is_not_a_dependency()
     {
         Assert.Empty(
-            ClientMap.ToDependencies(
-                Client(Literal("https://api.stripe.com"), ResilienceFact.Nothing) with
+            ClientMapper.ToDependencies(
+                CreateClient(CreateLiteralAddress("https://api.stripe.com"), ResilienceFact.None) with
                 {
                     IsDevelopmentOnly = true,
                 },
@@ -201,31 +216,33 @@ public sealed class MappingTests
                 ProjectKind.Web
             )
         );
-        Assert.Empty(ConnectionMap.ToDependencies(Connection() with { IsDevelopmentOnly = true }, "Shop", ProjectKind.Web));
+        Assert.Empty(
+            ConnectionMapper.ToDependencies(CreateConnection() with { IsDevelopmentOnly = true }, "Shop", ProjectKind.Web)
+        );
     }
 
-    private static ConnectionFact Connection() =>
+    private static ConnectionFact CreateConnection() =>
         new()
         {
             Server = Server.SqlServer,
             Name = "Orders",
-            Location = At("Server"),
+            Location = CreateLocation("Server"),
             Address = new AddressFact
             {
                 Source = AddressSource.Literal,
                 Text = "Server=db,1433;Database=d;Password=hunter2hunter2",
-                Location = At("Server"),
+                Location = CreateLocation("Server"),
             },
         };
 
     [Fact]
-    public void A_connection_is_read_by_the_rules_of_its_driver_and_shows_no_secret()
+    public void A_connection_string_is_parsed_by_the_rules_of_its_driver_and_shows_no_secret()
     {
         var dependency = Assert.Single(
-            ConnectionMap.ToDependencies(
-                Connection() with
+            ConnectionMapper.ToDependencies(
+                CreateConnection() with
                 {
-                    FailsCaller = true,
+                    IsCallerFailedByOutage = true,
                     Phase = UsePhase.Startup | UsePhase.Request,
                 },
                 "Shop",
@@ -233,7 +250,10 @@ public sealed class MappingTests
             )
         );
         Assert.Equal(new EndpointAddress("db", 1433, null, null, "d"), Assert.Single(dependency.Address.Endpoints));
-        Assert.Equal((Strength.Hard, Phase.Startup | Phase.Request), (dependency.Strength, dependency.Phase));
+        Assert.Equal(
+            (DependencyStrength.Hard, UsagePhases.Startup | UsagePhases.Request),
+            (dependency.Strength, dependency.Phase)
+        );
         var evidence = Assert.Single(dependency.Evidence);
         Assert.Equal(("src/C.cs", 3, 16), (evidence.At.Path, evidence.At.Line, evidence.At.Column));
         Assert.Contains("string s", evidence.Text);
@@ -241,29 +261,36 @@ public sealed class MappingTests
     }
 
     [Fact]
-    public void What_the_start_opens_unguarded_and_requests_do_without_is_needed_at_the_start_only()
+    public void An_unguarded_startup_connection_that_requests_do_not_require_is_a_startup_dependency()
     {
-        var connection = Connection() with
+        var connection = CreateConnection() with
         {
-            FailsCaller = false,
-            FailsStart = true,
+            IsCallerFailedByOutage = false,
+            IsStartupFailedByOutage = true,
             Phase = UsePhase.Startup | UsePhase.Request,
         };
         Assert.Equal(
-            [("code:Shop/Orders@start", Strength.Hard, Phase.Startup), ("code:Shop/Orders", Strength.Soft, Phase.Request)],
-            ConnectionMap.ToDependencies(connection, "Shop", ProjectKind.Web).Select(d => (d.Id, d.Strength, d.Phase))
+            [
+                ("code:Shop/Orders@start", DependencyStrength.Hard, UsagePhases.Startup),
+                ("code:Shop/Orders", DependencyStrength.Soft, UsagePhases.Request),
+            ],
+            ConnectionMapper.ToDependencies(connection, "Shop", ProjectKind.Web).Select(d => (d.Id, d.Strength, d.Phase))
         );
         Assert.Equal(
-            Strength.Soft,
-            Assert.Single(ConnectionMap.ToDependencies(connection with { FailsStart = false }, "Shop", ProjectKind.Web)).Strength
+            DependencyStrength.Soft,
+            Assert
+                .Single(
+                    ConnectionMapper.ToDependencies(connection with { IsStartupFailedByOutage = false }, "Shop", ProjectKind.Web)
+                )
+                .Strength
         );
     }
 
     [Fact]
-    public void What_a_worker_does_while_it_runs_is_background_work() =>
+    public void Calls_of_a_running_worker_are_background_work() =>
         Assert.Equal(
-            Phase.Background,
-            Assert.Single(ConnectionMap.ToDependencies(Connection(), "Shop", ProjectKind.Worker)).Phase
+            UsagePhases.Background,
+            Assert.Single(ConnectionMapper.ToDependencies(CreateConnection(), "Shop", ProjectKind.Worker)).Phase
         );
 
     [Theory]
@@ -289,32 +316,35 @@ public sealed class MappingTests
     [InlineData("Ask(\n  cancellationToken: stop);", "cancellationToken: stop);")]
     [InlineData("Ask(\n  password: seagull tern));", "password: ***")]
     [InlineData("#if NEVER\n  seagull\n#endif\nAsk();", "")]
-    public void A_line_that_looks_like_names_is_shown_only_where_it_is_code(string code, string second)
+    public void A_line_that_looks_like_identifiers_is_shown_only_if_it_is_code(string code, string second)
     {
         var tree = CSharpSyntaxTree.ParseText(code, path: "C.cs", cancellationToken: TestContext.Current.CancellationToken);
 
-        Assert.Equal(second, ShownCode.LineOf(tree, tree.GetText(TestContext.Current.CancellationToken).Lines[1].Span));
+        Assert.Equal(
+            second,
+            CodeLineRedactor.GetRedactedLine(tree, tree.GetText(TestContext.Current.CancellationToken).Lines[1].Span)
+        );
     }
 
     [Fact]
-    public void Long_lines_are_cut()
+    public void Long_lines_are_truncated()
     {
         var tree = CSharpSyntaxTree.ParseText("class C { string " + new string('a', 5000) + "; }", path: "C.cs");
-        var evidence = EvidenceMap.ToEvidence(tree.GetRoot().GetLocation())!;
+        var evidence = EvidenceMapper.ToEvidence(tree.GetRoot().GetLocation())!;
         Assert.Equal(100, evidence.Text.Length);
         Assert.EndsWith("…", evidence.Text);
     }
 
     [Fact]
-    public async Task A_configuration_file_is_evidence_by_its_key_and_not_by_its_line()
+    public async Task Evidence_from_a_configuration_file_shows_the_key_and_not_the_line()
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><PackageReference Include="Npgsql" Version="10.0.0" /></ItemGroup></Project>"""
             )
-            .With("appsettings.json", "{ \"ConnectionStrings\": {\n \"Orders\": \"Host=10.4.5.6;Password=s3cret\" } }")
-            .With(
+            .AddFile("appsettings.json", "{ \"ConnectionStrings\": {\n \"Orders\": \"Host=10.4.5.6;Password=s3cret\" } }")
+            .AddFile(
                 "Program.cs",
                 """
                 var builder = WebApplication.CreateBuilder(args);

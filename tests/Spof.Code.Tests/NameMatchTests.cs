@@ -4,14 +4,14 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>Calls that do not bind are told by their names where imports, packages and arguments agree, and only then.</summary>
+/// <summary>Tests that calls that do not bind are matched by name only if imports, packages and arguments agree.</summary>
 public sealed class NameMatchTests
 {
     private const string Start = "var builder = WebApplication.CreateBuilder(args);\n";
 
-    private static Repository Web(string program, params string[] packages) =>
+    private static Repository CreateWebRepository(string program, params string[] packages) =>
         new Repository()
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -22,17 +22,17 @@ public sealed class NameMatchTests
                 </Project>
                 """
             )
-            .With("Program.cs", program);
+            .AddFile("Program.cs", program);
 
-    private static string Show(CodeDependency dependency) =>
-        $"{Server.Named(dependency.Technology)} {dependency.Name} {dependency.Address.Key ?? string.Join(',', dependency.Address.Endpoints)} {dependency.Evidence[0].How}";
+    private static string FormatDependency(CodeDependency dependency) =>
+        $"{Server.FindByName(dependency.Technology)} {dependency.Name} {dependency.Address.Key ?? string.Join(',', dependency.Address.Endpoints)} {dependency.Evidence[0].How}";
 
-    private static (int Candidates, int Bound, int MatchedByName) Calls(CodeModel model) =>
+    private static (int Candidates, int Bound, int MatchedByName) GetCallCounts(CodeModel model) =>
         (model.Projects[0].Load.Candidates, model.Projects[0].Load.Bound, model.Projects[0].Load.MatchedByName);
 
     private static async Task<CodeModel> Read(string program, params string[] packages)
     {
-        using var repository = Web(program, packages);
+        using var repository = CreateWebRepository(program, packages);
         return await repository.ReadAsync();
     }
 
@@ -120,15 +120,15 @@ public sealed class NameMatchTests
         "Acme.Other",
         "Http Program https://rates.example.org/today Inferred"
     )]
-    public async Task A_call_that_does_not_bind_is_told_by_its_name_and_less_sure(
+    public async Task A_call_that_does_not_bind_is_matched_by_name_with_less_confidence(
         string statement,
         string package,
         string expected
     )
     {
         var model = await Read(Start + statement, package);
-        Assert.Equal(expected, Show(Assert.Single(model.Projects[0].Dependencies)));
-        var (candidates, bound, matched) = Calls(model);
+        Assert.Equal(expected, FormatDependency(Assert.Single(model.Projects[0].Dependencies)));
+        var (candidates, bound, matched) = GetCallCounts(model);
         Assert.Equal((1, candidates), (matched, bound + matched));
         Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be resolved", StringComparison.Ordinal));
         Assert.DoesNotContain(model.Findings, finding => finding.RuleId != "SPOF2003");
@@ -217,7 +217,7 @@ public sealed class NameMatchTests
     {
         var model = await Read($"{import}\n{Start}var made = {expression};");
         var dependency = Assert.Single(model.Projects[0].Dependencies);
-        Assert.Equal(expected, Show(dependency));
+        Assert.Equal(expected, FormatDependency(dependency));
         Assert.DoesNotContain("S3cr3t", dependency.ToString() + string.Concat(dependency.Evidence), StringComparison.Ordinal);
         Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be resolved", StringComparison.Ordinal));
     }
@@ -236,14 +236,14 @@ public sealed class NameMatchTests
         "ServiceBusSender",
         "SendMessageAsync(null)"
     )]
-    public async Task A_handler_around_calls_that_do_not_bind_counts_as_one(
+    public async Task An_exception_handler_applies_to_calls_that_do_not_bind(
         string import,
         string registration,
         string type,
         string call
     )
     {
-        async Task<Strength> Read(string body) =>
+        async Task<DependencyStrength> Read(string body) =>
             Assert
                 .Single(
                     (
@@ -256,9 +256,9 @@ public sealed class NameMatchTests
                         .Dependencies
                 )
                 .Strength;
-        Assert.Equal(Strength.Hard, await Read($"await x.{call};"));
-        Assert.Equal(Strength.Soft, await Read($"try {{ await x.{call}; }} catch (Exception) {{ }}"));
-        Assert.Equal(Strength.Unknown, await Read("await Task.Yield();"));
+        Assert.Equal(DependencyStrength.Hard, await Read($"await x.{call};"));
+        Assert.Equal(DependencyStrength.Soft, await Read($"try {{ await x.{call}; }} catch (Exception) {{ }}"));
+        Assert.Equal(DependencyStrength.Unknown, await Read("await Task.Yield();"));
     }
 
     [Theory]
@@ -268,11 +268,11 @@ public sealed class NameMatchTests
     [InlineData("var made = GrpcChannel.ForAddress(\"https://prices.example.org\");")]
     [InlineData("builder.Services.AddGrpcClient<Basket.BasketClient>(o => o.Address = new Uri(\"http://basket\"));")]
     [InlineData("builder.Services.AddDbContext<Db>(o => o.UseMySQL(\"Server=db\"));")]
-    public async Task A_name_alone_proves_nothing_and_is_counted(string statement)
+    public async Task A_name_alone_is_not_a_match_but_is_counted(string statement)
     {
         var model = await Read(Start + statement);
         Assert.Empty(model.Projects[0].Dependencies);
-        Assert.Equal((1, 0, 0), Calls(model));
+        Assert.Equal((1, 0, 0), GetCallCounts(model));
         Assert.Contains(model.Gaps, g =>
             g.Reason.StartsWith("1 of 1 possible remote calls", StringComparison.Ordinal)
             && g.Reason.Contains("could not be resolved or matched by name", StringComparison.Ordinal)
@@ -292,11 +292,15 @@ public sealed class NameMatchTests
         "var made = Acme.Caching.ConnectionMultiplexer.Connect(\"redis:6379\");",
         "Acme.Redis"
     )]
-    public async Task An_unknown_type_of_another_namespace_is_none_of_the_library(string import, string statement, string package)
+    public async Task An_unknown_type_of_another_namespace_does_not_match_the_library(
+        string import,
+        string statement,
+        string package
+    )
     {
         var model = await Read($"{import}\n{Start}{statement}", package);
         Assert.Empty(model.Projects[0].Dependencies);
-        Assert.Equal((1, 0, 0), Calls(model));
+        Assert.Equal((1, 0, 0), GetCallCounts(model));
     }
 
     [Theory]
@@ -324,7 +328,7 @@ public sealed class NameMatchTests
         "static class GrpcChannel { public static string ForAddress(string text) => text; }",
         0
     )]
-    public async Task An_own_type_of_the_same_name_is_none_of_the_library_whether_the_call_binds_or_not(
+    public async Task A_source_type_of_the_same_name_does_not_match_the_library_whether_or_not_the_call_binds(
         string import,
         string expression,
         string type,
@@ -333,14 +337,14 @@ public sealed class NameMatchTests
     {
         var model = await Read($"{import}\n{Start}var made = {expression};\n{type}", "Acme.MySql", "Acme.Grpc");
         Assert.Empty(model.Projects[0].Dependencies);
-        Assert.Equal((1, bound, 0), Calls(model));
+        Assert.Equal((1, bound, 0), GetCallCounts(model));
     }
 
     [Theory]
     [InlineData("own.UseMySQL(\"Server=db\", 1, 2);")]
     [InlineData("own.AddGrpcClient<int>(o => o.Address = new Uri(\"http://basket\"), 1);")]
     [InlineData("own.AddRabbitMQClient(1);")]
-    public async Task A_receiver_that_is_known_to_be_something_else_is_no_match(string statement)
+    public async Task A_receiver_of_another_known_type_is_not_a_match(string statement)
     {
         var model = await Read(
             $$"""
@@ -354,22 +358,22 @@ public sealed class NameMatchTests
             "Acme.RabbitMQ"
         );
         Assert.Empty(model.Projects[0].Dependencies);
-        Assert.Equal((1, 0, 0), Calls(model));
+        Assert.Equal((1, 0, 0), GetCallCounts(model));
     }
 
     [Fact]
-    public async Task A_client_that_is_told_its_host_later_is_one_connection_and_understood()
+    public async Task A_client_whose_host_is_configured_later_is_one_resolved_connection()
     {
         var model = await Read(
             Start + "new MailKit.Net.Smtp.SmtpClient().Connect(builder.Configuration[\"Mail:Host\"], 25);",
             "Acme.MailKit"
         );
-        Assert.Equal("Smtp Mail Mail:Host Inferred", Show(Assert.Single(model.Projects[0].Dependencies)));
-        Assert.Equal((2, 0, 2), Calls(model));
+        Assert.Equal("Smtp Mail Mail:Host Inferred", FormatDependency(Assert.Single(model.Projects[0].Dependencies)));
+        Assert.Equal((2, 0, 2), GetCallCounts(model));
     }
 
     [Fact]
-    public async Task A_client_of_another_library_connects_to_no_mail_server()
+    public async Task A_client_of_another_library_is_not_a_mail_server_connection()
     {
         var model = await Read(
             "using Cassandra;\n" + Start + "var session = await new Cluster().ConnectAsync(\"shop\");",
@@ -380,7 +384,7 @@ public sealed class NameMatchTests
     }
 
     [Fact]
-    public async Task A_health_check_of_a_store_is_no_connection_of_the_same_name()
+    public async Task A_health_check_is_not_confused_with_a_connection_method_of_the_same_name()
     {
         var model = await Read(
             Start + "builder.Services.AddHealthChecks().AddSqlServer(builder.Configuration[\"Db\"]);",
@@ -393,7 +397,7 @@ public sealed class NameMatchTests
     [InlineData("x.UsingRabbitMq((c, cfg) => cfg.Host(\"rabbit\", h => { }));", 1)]
     [InlineData("x.UsingActiveMq((c, cfg) => cfg.Host(\"rabbit\", h => { }));", 0)]
     [InlineData("x.UsingRabbitMq((c, cfg) => cfg.Host(h => { }));", 0)]
-    public async Task A_host_of_MassTransit_is_told_by_the_transport_around_it(string statement, int connections)
+    public async Task A_MassTransit_host_is_identified_by_its_enclosing_transport(string statement, int connections)
     {
         var model = await Read(
             $"using MassTransit;\n{Start}builder.Services.AddMassTransit(x => {{ {statement} }});",
@@ -407,12 +411,12 @@ public sealed class NameMatchTests
     [InlineData("configuration.GetConnectionString(\"Cache\")!", "Redis Carts ConnectionStrings:Cache Inferred")]
     [InlineData("context.Services.GetConfiguration()[\"Redis:Host\"]", "Redis Carts Redis:Host Inferred")]
     [InlineData("context.Items[\"Redis:Host\"]", "Redis Carts  Inferred")]
-    public async Task A_key_is_read_off_a_configuration_that_is_not_known_either(string value, string expected)
+    public async Task A_key_is_read_even_if_the_configuration_object_does_not_bind(string value, string expected)
     {
         var model = await Read(Start, "Acme.Redis");
         Assert.Empty(model.Projects[0].Dependencies);
-        using var repository = Web(Start, "Acme.Redis")
-            .With(
+        using var repository = CreateWebRepository(Start, "Acme.Redis")
+            .AddFile(
                 "Module.cs",
                 $$"""
                 using Acme.Modules;
@@ -427,43 +431,43 @@ public sealed class NameMatchTests
                 }
                 """
             );
-        Assert.Equal(expected, Show(Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies)));
+        Assert.Equal(expected, FormatDependency(Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies)));
     }
 
     [Fact]
-    public async Task What_runs_in_development_only_stays_out()
+    public async Task Code_that_runs_only_in_development_is_ignored()
     {
         var model = await Read(
             Start + "if (builder.Environment.IsDevelopment()) { builder.AddRabbitMQClient(\"bus\"); }",
             "Acme.RabbitMQ"
         );
         Assert.Empty(model.Projects[0].Dependencies);
-        Assert.Equal((1, 0, 1), Calls(model));
+        Assert.Equal((1, 0, 1), GetCallCounts(model));
     }
 
     [Fact]
-    public async Task What_happens_when_a_call_told_by_its_name_fails_is_not_known()
+    public async Task The_failure_behavior_of_a_call_matched_by_name_is_unknown()
     {
         var model = await Read(
             Start + "try { await Missing.HttpClients.Rates.GetAsync(\"https://rates.example.org/today\"); } catch { }"
         );
         var dependency = Assert.Single(model.Projects[0].Dependencies);
-        Assert.Equal(Strength.Unknown, dependency.Strength);
+        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
         Assert.Contains("matched by name", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("await Missing.Cache.GetAsync(\"rates\");")]
     [InlineData("await Missing.Cache.GetAsync(builder.Configuration[\"Rates\"]);")]
-    public async Task A_request_of_something_unknown_needs_an_address_in_full(string statement) =>
+    public async Task A_request_on_an_unknown_receiver_matches_only_with_an_absolute_URL(string statement) =>
         Assert.Empty(
             (await Read(Start + "var http = new HttpClient();\n" + statement))
                 .Projects[0]
-                .Dependencies.Where(d => d.Evidence[0].How == Certainty.Inferred)
+                .Dependencies.Where(d => d.Evidence[0].How == EvidenceCertainty.Inferred)
         );
 
     [Fact]
-    public async Task Calls_through_a_client_whose_construction_does_not_bind_are_its_calls()
+    public async Task Calls_are_attributed_to_a_client_whose_constructor_does_not_bind()
     {
         var model = await Read(
             Start
@@ -471,8 +475,8 @@ public sealed class NameMatchTests
         );
         var dependency = Assert.Single(model.Projects[0].Dependencies);
         Assert.Equal(
-            ("Http Program https://a.example.org Inferred", Strength.Hard, Access.Read),
-            (Show(dependency), dependency.Strength, dependency.Access)
+            ("Http Program https://a.example.org Inferred", DependencyStrength.Hard, AccessModes.Read),
+            (FormatDependency(dependency), dependency.Strength, dependency.Access)
         );
     }
 
@@ -480,11 +484,11 @@ public sealed class NameMatchTests
     public async Task A_connection_of_the_framework_needs_no_package_on_NET_Framework()
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Old.csproj",
                 "<Project Sdk=\"Microsoft.NET.Sdk\"><PropertyGroup><TargetFramework>net48</TargetFramework></PropertyGroup></Project>"
             )
-            .With(
+            .AddFile(
                 "Orders.cs",
                 """
                 using System.Data.SqlClient;
@@ -493,7 +497,7 @@ public sealed class NameMatchTests
             );
         Assert.Equal(
             "SqlServer Orders db (database shop) Declared",
-            Show(Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies))
+            FormatDependency(Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies))
         );
     }
 }

@@ -2,14 +2,20 @@ using Spof.Code.Exact;
 
 namespace Spof.Code.Tests;
 
-/// <summary>Our own projects are compiled with our own rules, every one that is on by default as a warning; and warnings are errors here.</summary>
+/// <summary>
+/// Tests that this repository's projects are compiled with its own analyzers. Every rule that is enabled by default is a warning,
+/// and warnings are errors.
+/// </summary>
 public sealed class OwnAnalyzersTests
 {
-    /// <summary>The analyzers cannot load themselves while they are built; the other two are packages without code of their own to judge.</summary>
+    /// <summary>
+    /// The exempt projects. The analyzers cannot load themselves during their build, and the other two are packages without code
+    /// to analyze.
+    /// </summary>
     private static readonly string[] Exempt = ["SpofAnalyzers", "SpofAnalyzers.Package", "SpofAnalyzers.Annotations"];
 
     [Fact]
-    public async Task Every_project_of_the_product_is_judged_by_the_strict_preset()
+    public async Task Every_product_project_is_analyzed_with_the_strict_preset()
     {
         var root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "..", "..", "..", "..", ".."));
         ProjectToEvaluate[] projects =
@@ -30,12 +36,12 @@ public sealed class OwnAnalyzersTests
         );
         Assert.All(invocations, i =>
         {
-            Assert.Single(i.Arguments, a => Names(a, "/analyzer:", "SpofAnalyzers.dll"));
-            Assert.Single(i.Arguments, a => Names(a, "/analyzerconfig:", "strict.globalconfig"));
+            Assert.Single(i.Arguments, a => IsOptionForFile(a, "/analyzer:", "SpofAnalyzers.dll"));
+            Assert.Single(i.Arguments, a => IsOptionForFile(a, "/analyzerconfig:", "strict.globalconfig"));
             Assert.Contains(i.Arguments, a => a.StartsWith("/warnaserror+", StringComparison.Ordinal));
         });
     }
 
-    private static bool Names(string argument, string option, string file) =>
+    private static bool IsOptionForFile(string argument, string option, string file) =>
         argument.StartsWith(option, StringComparison.Ordinal) && Path.GetFileName(argument[option.Length..].Trim('"')) == file;
 }

@@ -3,22 +3,24 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>A catalogue that a package ships in its folder <c>spof</c> holds for a scan, which runs no build file, as it does for a build.</summary>
+/// <summary>
+/// Tests that a catalog in a package's <c>spof</c> folder applies to a scan, which runs no build file, as it does to a build.
+/// </summary>
 public sealed class PackageCatalogueTests
 {
     private const string Shipped = "contoso.spof/1.0.0/spof/Contoso.spof.catalogue.json";
 
-    private static string Project(string items) =>
+    private static string CreateProject(string items) =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup>{items}</ItemGroup></Project>
             """;
 
-    private static Repository Shop(
+    private static Repository CreateShop(
         string items = """<PackageReference Include="Contoso.Spof" Version="1.0.0" PrivateAssets="all" />"""
     ) =>
         new Repository()
-            .With("src/Shop/Shop.csproj", Project(items))
-            .With(
+            .AddFile("src/Shop/Shop.csproj", CreateProject(items))
+            .AddFile(
                 "src/Shop/Program.cs",
                 """
                 var app = WebApplication.Create(args);
@@ -26,7 +28,7 @@ public sealed class PackageCatalogueTests
                 app.Run();
                 """
             )
-            .With(
+            .AddFile(
                 "src/Shop/Rates.cs",
                 """
                 namespace Shop;
@@ -38,14 +40,14 @@ public sealed class PackageCatalogueTests
                 """
             );
 
-    private static string Catalogue(string category) => $$"""{ "thirdPartyHosts": { "partner-pay.io": "{{category}}" } }""";
+    private static string CreateCatalog(string category) => $$"""{ "thirdPartyHosts": { "partner-pay.io": "{{category}}" } }""";
 
-    private static string? CategoryIn(CodeModel model) =>
+    private static string? GetCategory(CodeModel model) =>
         model
             .Findings.SingleOrDefault(f => f.RuleId == "SPOF3001" && f.Level == FindingLevel.Warning)
             ?.Properties.GetValueOrDefault("category");
 
-    private static async Task<string?> CategoryAsync(Repository shop) => CategoryIn(await shop.ReadAsync());
+    private static async Task<string?> GetCategoryAsync(Repository shop) => GetCategory(await shop.ReadAsync());
 
     [Theory]
     [InlineData(Shipped, "packed")]
@@ -55,60 +57,64 @@ public sealed class PackageCatalogueTests
     [InlineData("contoso.spof/1.0.0/buildTransitive/Contoso.spof.catalogue.json", null)]
     [InlineData("contoso.spof/2.0.0/spof/Contoso.spof.catalogue.json", null)]
     [InlineData("other/1.0.0/spof/Contoso.spof.catalogue.json", null)]
-    public async Task Only_the_folder_spof_of_a_referenced_package_counts(string path, string? category)
+    public async Task Only_the_spof_folder_of_a_referenced_package_is_read(string path, string? category)
     {
-        using var shop = Shop().WithPackageFile("contoso.spof/1.0.0/readme.txt", "").WithPackageFile(path, Catalogue("packed"));
-        Assert.Equal(category, await CategoryAsync(shop));
+        using var shop = CreateShop()
+            .AddPackageFile("contoso.spof/1.0.0/readme.txt", "")
+            .AddPackageFile(path, CreateCatalog("packed"));
+        Assert.Equal(category, await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task A_package_that_another_one_needs_counts()
+    public async Task The_catalog_of_a_transitive_package_applies()
     {
-        using var shop = Shop("""<PackageReference Include="Contoso.Client" Version="1.0.0" />""")
-            .WithPackage(
+        using var shop = CreateShop("""<PackageReference Include="Contoso.Client" Version="1.0.0" />""")
+            .AddPackage(
                 "Contoso.Client",
                 "1.0.0",
                 "public class Client;",
                 dependencies: """<dependency id="Contoso.Spof" version="1.0.0" />"""
             )
-            .WithPackageFile(Shipped, Catalogue("packed"));
-        Assert.Equal("packed", await CategoryAsync(shop));
+            .AddPackageFile(Shipped, CreateCatalog("packed"));
+        Assert.Equal("packed", await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task A_package_that_a_restore_chose_counts()
+    public async Task The_catalog_of_a_package_that_a_restore_selected_applies()
     {
-        using var shop = Shop()
-            .WithPackageFile("contoso.spof/1.0.0/spof/Old.spof.catalogue.json", Catalogue("old"))
-            .WithPackageFile("contoso.spof/1.5.0/spof/New.spof.catalogue.json", Catalogue("restored"))
-            .With("src/Shop/obj/project.assets.json", Assets("contoso.spof/1.5.0"));
-        Assert.Equal("restored", await CategoryAsync(shop));
+        using var shop = CreateShop()
+            .AddPackageFile("contoso.spof/1.0.0/spof/Old.spof.catalogue.json", CreateCatalog("old"))
+            .AddPackageFile("contoso.spof/1.5.0/spof/New.spof.catalogue.json", CreateCatalog("restored"))
+            .AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile("contoso.spof/1.5.0"));
+        Assert.Equal("restored", await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task A_restore_cannot_name_a_folder_outside_of_the_packages()
+    public async Task An_assets_file_cannot_name_a_folder_outside_the_package_folder()
     {
-        using var shop = Shop("")
-            .WithPackageFile("keep.txt", "")
-            .WithOutside("spof/Contoso.spof.catalogue.json", Catalogue("outside"))
-            .With("src/Shop/obj/project.assets.json", Assets("../outside"));
-        Assert.Null(await CategoryAsync(shop));
+        using var shop = CreateShop("")
+            .AddPackageFile("keep.txt", "")
+            .AddFileOutsideRoot("spof/Contoso.spof.catalogue.json", CreateCatalog("outside"))
+            .AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile("../outside"));
+        Assert.Null(await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task A_catalogue_of_the_repository_counts_before_that_of_a_package()
+    public async Task A_repository_catalog_takes_precedence_over_a_package_catalog()
     {
-        using var shop = Shop().WithPackageFile(Shipped, Catalogue("packed")).With("spof.catalogue.json", Catalogue("own"));
-        Assert.Equal("own", await CategoryAsync(shop));
+        using var shop = CreateShop()
+            .AddPackageFile(Shipped, CreateCatalog("packed"))
+            .AddFile("spof.catalogue.json", CreateCatalog("own"));
+        Assert.Equal("own", await GetCategoryAsync(shop));
     }
 
     [Fact]
-    public async Task What_is_not_understood_is_told_once_with_the_package_and_the_line()
+    public async Task Invalid_catalog_content_is_reported_once_with_the_package_and_the_line()
     {
-        using var shop = Shop()
-            .WithPackageFile(Shipped, "{\n  \"hosts\": {}\n}")
-            .With("src/B/B.csproj", Project("""<PackageReference Include="Contoso.Spof" Version="1.0.0" />"""))
-            .With("src/B/Program.cs", "WebApplication.Create(args).Run();");
+        using var shop = CreateShop()
+            .AddPackageFile(Shipped, "{\n  \"hosts\": {}\n}")
+            .AddFile("src/B/B.csproj", CreateProject("""<PackageReference Include="Contoso.Spof" Version="1.0.0" />"""))
+            .AddFile("src/B/Program.cs", "WebApplication.Create(args).Run();");
         var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "Contoso.spof.catalogue.json");
         Assert.Equal(
             (2, "Not a valid catalog of package 'Contoso.Spof': 'hosts' is not a known property."),
@@ -117,14 +123,14 @@ public sealed class PackageCatalogueTests
     }
 
     [Fact]
-    public async Task A_link_out_of_the_package_is_not_followed_and_told()
+    public async Task A_link_out_of_the_package_is_reported_and_not_followed()
     {
-        using var shop = Shop()
-            .WithOutside("Secret.spof.catalogue.json", Catalogue("outside"))
-            .WithPackageFile("contoso.spof/1.0.0/spof/readme.txt", "");
+        using var shop = CreateShop()
+            .AddFileOutsideRoot("Secret.spof.catalogue.json", CreateCatalog("outside"))
+            .AddPackageFile("contoso.spof/1.0.0/spof/readme.txt", "");
         File.CreateSymbolicLink(Path.Combine(shop.Packages, Shipped), Path.Combine(shop.Outside, "Secret.spof.catalogue.json"));
         var model = await shop.ReadAsync();
-        Assert.Null(CategoryIn(model));
+        Assert.Null(GetCategory(model));
         Assert.Contains(model.Gaps, g =>
             g.Reason
             == "'Contoso.spof.catalogue.json' of package 'Contoso.Spof' is a link to a path outside the package; not followed."
@@ -132,28 +138,28 @@ public sealed class PackageCatalogueTests
     }
 
     [Fact]
-    public async Task An_oversized_file_is_not_read_and_told()
+    public async Task An_oversized_file_is_reported_and_not_read()
     {
-        using var shop = Shop().WithPackageFile(Shipped, Catalogue("packed") + new string(' ', 8 * 1024 * 1024));
+        using var shop = CreateShop().AddPackageFile(Shipped, CreateCatalog("packed") + new string(' ', 8 * 1024 * 1024));
         var model = await shop.ReadAsync();
-        Assert.Null(CategoryIn(model));
+        Assert.Null(GetCategory(model));
         Assert.Contains(model.Gaps, g => g.Reason == "File of package 'Contoso.Spof' cannot be read: it is larger than 8 MB.");
     }
 
     [Fact]
-    public async Task Of_too_many_files_the_first_are_read_and_the_rest_is_told()
+    public async Task Files_beyond_the_count_limit_are_reported_and_not_read()
     {
-        using var shop = Shop();
+        using var shop = CreateShop();
         foreach (var number in Enumerable.Range(10, 17))
         {
-            shop.WithPackageFile(
+            shop.AddPackageFile(
                 $"contoso.spof/1.0.0/spof/C{number}.spof.catalogue.json",
-                number == 26 ? Catalogue("last") : "{}"
+                number == 26 ? CreateCatalog("last") : "{}"
             );
         }
 
         var model = await shop.ReadAsync();
-        Assert.Null(CategoryIn(model));
+        Assert.Null(GetCategory(model));
         Assert.Contains(model.Gaps, g =>
             g.At.Path == "C26.spof.catalogue.json"
             && g.Reason.Contains("a package can contain at most 16 catalogs", StringComparison.Ordinal)
@@ -161,18 +167,20 @@ public sealed class PackageCatalogueTests
     }
 
     [Fact]
-    public async Task With_the_SDK_the_files_that_the_build_names_count_wherever_they_lie()
+    public async Task An_exact_scan_reads_the_catalogs_that_the_build_names_in_any_folder()
     {
-        using var shop = Shop("""<AdditionalFiles Include="../../../outside/*.json" /><AdditionalFiles Include="other.json" />""")
-            .WithOutside("Contoso.spof.catalogue.json", Catalogue("named"))
-            .With("src/Shop/other.json", Catalogue("other"));
+        using var shop = CreateShop(
+                """<AdditionalFiles Include="../../../outside/*.json" /><AdditionalFiles Include="other.json" />"""
+            )
+            .AddFileOutsideRoot("Contoso.spof.catalogue.json", CreateCatalog("named"))
+            .AddFile("src/Shop/other.json", CreateCatalog("other"));
         var exact = await shop.ReadAsync(isExact: true);
         Assert.Equal("exact", Assert.Single(exact.Projects).Load.Loader);
-        Assert.Equal("named", CategoryIn(exact));
-        Assert.Null(await CategoryAsync(shop));
+        Assert.Equal("named", GetCategory(exact));
+        Assert.Null(await GetCategoryAsync(shop));
     }
 
-    private static string Assets(string path) =>
+    private static string CreateAssetsFile(string path) =>
         $$"""
             {
               "targets": { "net10.0": { "Contoso.Spof/1.5.0": { "type": "package" } } },

@@ -4,16 +4,16 @@ namespace Spof.Code.Tests;
 
 public sealed class ProgressTests
 {
-    private sealed class Steps : List<CodeProgress>, IProgress<CodeProgress>
+    private sealed class ProgressRecorder : List<CodeProgress>, IProgress<CodeProgress>
     {
         public void Report(CodeProgress value) => Add(value);
     }
 
     [Fact]
-    public void The_one_that_began_first_of_those_still_running_is_named()
+    public void Progress_names_the_longest_running_project()
     {
-        var steps = new Steps();
-        var progress = new ProjectProgress(steps, 3);
+        var steps = new ProgressRecorder();
+        var progress = new ProjectProgressTracker(steps, 3);
 
         progress.Run("slow", () => progress.Run("later", () => progress.Run("quick", () => { })));
 
@@ -21,12 +21,12 @@ public sealed class ProgressTests
     }
 
     [Fact]
-    public async Task Each_project_is_told_once_also_one_without_facts()
+    public async Task Each_project_is_reported_once_even_without_facts()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""")
-            .With("B/B.csproj", """<Project Sdk="MSTest.Sdk/3.8.0" />""");
-        var steps = new Steps();
+            .AddFile("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""")
+            .AddFile("B/B.csproj", """<Project Sdk="MSTest.Sdk/3.8.0" />""");
+        var steps = new ProgressRecorder();
 
         await new CodeReader().ReadAsync(
             new CodeReaderOptions { RootPath = repository.Root, PackageFolders = [repository.Packages] },

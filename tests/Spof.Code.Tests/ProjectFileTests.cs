@@ -9,25 +9,27 @@ public sealed class ProjectFileTests
 {
     private static ProjectFile Read(string project, params (string Path, string Text)[] others)
     {
-        using var repository = new Repository().With("src/App/App.csproj", project);
+        using var repository = new Repository().AddFile("src/App/App.csproj", project);
         foreach (var (path, text) in others)
         {
-            repository.With(path, text);
+            repository.AddFile(path, text);
         }
 
         var file = repository.ReadProject("src/App/App.csproj");
         return file with { Sources = [.. file.Sources.Select(s => Path.GetRelativePath(repository.Root, s).Replace('\\', '/'))] };
     }
 
-    /// <summary>Properties that each hold the one before twice: twenty lines for a million times the text.</summary>
-    private static string Doubled(string first, int times) =>
+    /// <summary>
+    /// Returns properties that each contain the previous one twice, so twenty lines expand the text a million times.
+    /// </summary>
+    private static string CreateDoublingProperties(string first, int times) =>
         $"<PropertyGroup><P0>{first}</P0>{string.Concat(Enumerable.Range(1, times).Select(i => $"<P{i}>$(P{i - 1})$(P{i - 1})</P{i}>"))}</PropertyGroup>";
 
     [Fact]
-    public void A_property_that_others_make_ever_longer_is_not_understood()
+    public void A_property_that_grows_exponentially_is_not_evaluated()
     {
         var file = Read(
-            $"""<Project Sdk="Microsoft.NET.Sdk">{Doubled("Abcdefghij", 20)}<PropertyGroup><AssemblyName>$(P20)</AssemblyName><RootNamespace>$(P1)</RootNamespace></PropertyGroup></Project>"""
+            $"""<Project Sdk="Microsoft.NET.Sdk">{CreateDoublingProperties("Abcdefghij", 20)}<PropertyGroup><AssemblyName>$(P20)</AssemblyName><RootNamespace>$(P1)</RootNamespace></PropertyGroup></Project>"""
         );
 
         Assert.Equal("AbcdefghijAbcdefghij", file.RootNamespace);
@@ -36,11 +38,11 @@ public sealed class ProjectFileTests
     }
 
     [Fact]
-    public void A_replacement_that_would_fill_the_memory_is_not_made()
+    public void A_replacement_that_would_exhaust_memory_is_not_made()
     {
         var file = Read(
             $"""
-            <Project Sdk="Microsoft.NET.Sdk">{Doubled("aaaaaaaa", 12)}
+            <Project Sdk="Microsoft.NET.Sdk">{CreateDoublingProperties("aaaaaaaa", 12)}
               <PropertyGroup><AssemblyName>$(P12.Replace('a', '$(P12)'))</AssemblyName></PropertyGroup>
             </Project>
             """
@@ -50,11 +52,13 @@ public sealed class ProjectFileTests
     }
 
     [Fact]
-    public void Items_that_a_few_properties_make_too_many_are_read_up_to_a_number_and_listed()
+    public void Items_that_properties_multiply_are_read_up_to_a_limit_and_reported()
     {
         var items = string.Concat(Enumerable.Repeat("""<PackageReference Include="$(P13)" />""", 20));
 
-        var file = Read($"""<Project Sdk="Microsoft.NET.Sdk">{Doubled("a;b;", 13)}<ItemGroup>{items}</ItemGroup></Project>""");
+        var file = Read(
+            $"""<Project Sdk="Microsoft.NET.Sdk">{CreateDoublingProperties("a;b;", 13)}<ItemGroup>{items}</ItemGroup></Project>"""
+        );
 
         Assert.Equal(2, file.Packages.Length);
         Assert.Single(file.Gaps, g => g.Reason.Contains("more than 100000 item entries", StringComparison.Ordinal));
@@ -165,7 +169,7 @@ public sealed class ProjectFileTests
         );
 
     [Fact]
-    public void Conditions_on_the_framework_hold_for_the_chosen_one()
+    public void Conditions_are_evaluated_for_the_selected_framework()
     {
         var file = Read(
             """
@@ -217,7 +221,7 @@ public sealed class ProjectFileTests
     }
 
     [Fact]
-    public void Expressions_in_properties_that_decide_nothing_are_no_gap() =>
+    public void Expressions_in_irrelevant_properties_are_not_a_gap() =>
         Assert.Empty(
             Read(
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><Copyright>$([System.DateTime]::Now.Year)</Copyright></PropertyGroup></Project>"""
@@ -225,7 +229,7 @@ public sealed class ProjectFileTests
         );
 
     [Fact]
-    public void Default_sources_are_all_below_the_project_but_not_its_output()
+    public void Default_sources_include_all_files_below_the_project_except_its_output()
     {
         var file = Read(
             """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><Compile Remove="Old/**" /><Compile Include="..\Shared\*.cs" Link="Shared\%(Filename)" /></ItemGroup></Project>""",
@@ -242,7 +246,7 @@ public sealed class ProjectFileTests
     }
 
     [Fact]
-    public void Patterns_built_on_output_folders_leave_the_sources_alone() =>
+    public void Patterns_based_on_output_folders_do_not_affect_the_sources() =>
         Assert.Equal(
             ["src/App/A.cs"],
             Read(
@@ -269,7 +273,7 @@ public sealed class ProjectFileTests
     }
 
     [Fact]
-    public void A_project_in_the_old_style_lists_its_sources_and_packages()
+    public void A_legacy_project_lists_its_sources_and_packages()
     {
         var file = Read(
             """
@@ -294,7 +298,7 @@ public sealed class ProjectFileTests
     }
 
     [Fact]
-    public void Choose_takes_the_first_branch_that_holds()
+    public void Choose_takes_the_first_branch_whose_condition_is_true()
     {
         var file = Read(
             """
@@ -308,7 +312,7 @@ public sealed class ProjectFileTests
     }
 
     [Fact]
-    public void Sources_that_a_target_adds_are_named_as_a_gap() =>
+    public void Sources_that_a_target_adds_are_reported_as_a_gap() =>
         Assert.Contains(
             "Target 'Generate' adds sources",
             Assert
@@ -321,7 +325,7 @@ public sealed class ProjectFileTests
         );
 
     [Fact]
-    public void An_import_that_leaves_the_root_is_a_gap_and_a_chain_of_imports_ends()
+    public void An_import_that_leaves_the_root_is_a_gap_and_import_chains_terminate()
     {
         var file = Read(
             """<Project Sdk="Microsoft.NET.Sdk"><Import Project="../../../elsewhere.props" /><Import Project="loop.props" /></Project>""",
@@ -375,7 +379,7 @@ public sealed class ProjectFileTests
         """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0-android</TargetFramework><OutputType>Exe</OutputType></PropertyGroup></Project>""",
         ProjectKind.Client
     )]
-    public void The_kind_follows_from_sdk_output_and_references(string project, ProjectKind kind) =>
+    public void The_project_kind_follows_from_SDK_output_type_and_references(string project, ProjectKind kind) =>
         Assert.Equal(kind, Read(project).Kind);
 
     [Theory]

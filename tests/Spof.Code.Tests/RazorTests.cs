@@ -20,7 +20,7 @@ public sealed class RazorTests
         namespace Shop { public class PriceClient(HttpClient http) { public Task<string> GetAsync() => http.GetStringAsync("/v1"); } }
         """;
 
-    private static Repository Shop() => new Repository().With("Shop.csproj", Project).With("Program.cs", Program);
+    private static Repository CreateShop() => new Repository().AddFile("Shop.csproj", Project).AddFile("Program.cs", Program);
 
     private const string Page = """
         @page "/prices"
@@ -41,9 +41,9 @@ public sealed class RazorTests
         """;
 
     [Fact]
-    public async Task Calls_in_a_code_block_are_found_where_they_stand()
+    public async Task Calls_in_a_code_block_are_found_at_their_original_location()
     {
-        using var repository = Shop().With("Pages/List.razor", Page).With("Pages/_Imports.razor", "@using Shop\n");
+        using var repository = CreateShop().AddFile("Pages/List.razor", Page).AddFile("Pages/_Imports.razor", "@using Shop\n");
 
         var model = await repository.ReadAsync();
 
@@ -53,8 +53,11 @@ public sealed class RazorTests
             && e.Text.StartsWith("title += await Http.GetStringAsync(", StringComparison.Ordinal)
         );
         Assert.Empty(model.Gaps);
-        Assert.Empty(repository.Compile("Shop.csproj").Errors());
-        Assert.Equal("System.Net.Http.HttpClient.GetStringAsync", repository.Compile("Shop.csproj").Bound("GetStringAsync"));
+        Assert.Empty(repository.Compile("Shop.csproj").GetErrors());
+        Assert.Equal(
+            "System.Net.Http.HttpClient.GetStringAsync",
+            repository.Compile("Shop.csproj").GetBoundMethod("GetStringAsync")
+        );
     }
 
     [Theory]
@@ -62,11 +65,11 @@ public sealed class RazorTests
     [InlineData("Pages/_Imports.razor", "@inject Shop.PriceClient Prices", true)]
     [InlineData("Views/Index.cshtml", "@inject Shop.PriceClient Prices;\n", true)]
     [InlineData("Pages/Prices.razor", "@* @inject Shop.PriceClient Prices *@\n<p/>", false)]
-    public async Task What_is_injected_is_used(string path, string text, bool isUsed)
+    public async Task An_injected_service_counts_as_used(string path, string text, bool isUsed)
     {
-        using var repository = Shop().With(path, text).With("Pages/Other.razor", "<p/>");
+        using var repository = CreateShop().AddFile(path, text).AddFile("Pages/Other.razor", "<p/>");
         var client = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d => d.Name == "PriceClient");
-        Assert.Equal(isUsed ? Strength.Hard : Strength.Unknown, client.Strength);
+        Assert.Equal(isUsed ? DependencyStrength.Hard : DependencyStrength.Unknown, client.Strength);
     }
 
     [Theory]
@@ -76,13 +79,13 @@ public sealed class RazorTests
     )]
     public async Task Members_beside_a_template_are_read(string template)
     {
-        using var repository = Shop()
-            .With("Pages/List.razor", Page.Replace("@code {", "@code {\n" + template + "\n", StringComparison.Ordinal))
-            .With("Pages/_Imports.razor", "@using Shop\n");
+        using var repository = CreateShop()
+            .AddFile("Pages/List.razor", Page.Replace("@code {", "@code {\n" + template + "\n", StringComparison.Ordinal))
+            .AddFile("Pages/_Imports.razor", "@using Shop\n");
         var model = await repository.ReadAsync();
         Assert.Contains(model.Projects[0].Dependencies, d => d.Address.Endpoints.Any(e => e.Host == "api.stripe.com"));
         Assert.Empty(model.Gaps);
-        Assert.Empty(repository.Compile("Shop.csproj").Errors());
+        Assert.Empty(repository.Compile("Shop.csproj").GetErrors());
     }
 
     [Theory]
@@ -95,10 +98,10 @@ public sealed class RazorTests
     [InlineData("@inject")]
     public async Task Malformed_files_are_listed_as_partly_read(string text)
     {
-        using var repository = Shop()
-            .With("Pages/A.razor", text)
-            .With("Pages/B.razor", text)
-            .With("Pages/C.razor", "<p>@Name</p>");
+        using var repository = CreateShop()
+            .AddFile("Pages/A.razor", text)
+            .AddFile("Pages/B.razor", text)
+            .AddFile("Pages/C.razor", "<p>@Name</p>");
         var gap = Assert.Single((await repository.ReadAsync()).Gaps);
         Assert.Equal(
             (
@@ -122,27 +125,27 @@ public sealed class RazorTests
     )]
     public void A_component_is_one_type_with_its_code_behind_and_base(string code, string text)
     {
-        using var repository = Shop().With("Pages/Prices.razor.cs", code).With("Pages/Prices.razor", text);
-        Assert.Empty(repository.Compile("Shop.csproj").Errors());
+        using var repository = CreateShop().AddFile("Pages/Prices.razor.cs", code).AddFile("Pages/Prices.razor", text);
+        Assert.Empty(repository.Compile("Shop.csproj").GetErrors());
     }
 
     [Fact]
-    public void What_a_build_made_of_a_component_does_not_stand_beside_it()
+    public void Build_output_of_a_component_does_not_duplicate_it()
     {
-        using var repository = Shop()
-            .With("Pages/Prices.razor", "@code { void Load() { } void Go() => Load(); }")
-            .With(
+        using var repository = CreateShop()
+            .AddFile("Pages/Prices.razor", "@code { void Load() { } void Go() => Load(); }")
+            .AddFile(
                 "obj/Release/net10.0/generated/Razor/Pages_Prices_razor.g.cs",
                 "namespace Shop.Pages { public partial class Prices { void Load() { } void Go() => Load(); } }"
             );
-        Assert.Empty(repository.Compile("Shop.csproj").Errors());
+        Assert.Empty(repository.Compile("Shop.csproj").GetErrors());
     }
 
     [Fact]
-    public async Task A_file_that_nests_without_end_and_one_that_cannot_be_opened_are_error_gaps()
+    public async Task Excessively_nested_and_unreadable_files_are_error_gaps()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
-        using var repository = Shop().With("Pages/Deep.razor", "@code { object A = " + new string('(', 20_000) + "; }");
+        using var repository = CreateShop().AddFile("Pages/Deep.razor", "@code { object A = " + new string('(', 20_000) + "; }");
         File.CreateSymbolicLink(repository["Pages/Circle.razor"], repository["Pages/Circle.razor"]);
 
         var model = await repository.ReadAsync();
@@ -151,16 +154,16 @@ public sealed class RazorTests
     }
 
     [Fact]
-    public async Task A_file_made_to_take_long_is_read_as_far_as_it_goes()
+    public async Task A_file_crafted_to_be_slow_is_read_as_far_as_possible()
     {
         var spaces = new string(' ', 2_000_000);
-        using var repository = Shop()
-            .With(
+        using var repository = CreateShop()
+            .AddFile(
                 "Pages/Wide.razor",
                 "@inject Shop" + spaces + "!\n@using A" + spaces + "!\n@inherits B" + spaces + "!\n@*" + spaces
             )
-            .With("Pages/Many.razor", string.Concat(Enumerable.Repeat("@code {}\n", 200_000)))
-            .With("Pages/Nested.razor", string.Concat(Enumerable.Repeat("@{<p>);", 20_000)));
+            .AddFile("Pages/Many.razor", string.Concat(Enumerable.Repeat("@code {}\n", 200_000)))
+            .AddFile("Pages/Nested.razor", string.Concat(Enumerable.Repeat("@{<p>);", 20_000)));
 
         Assert.Contains((await repository.ReadAsync()).Gaps, g =>
             g.Reason.StartsWith(

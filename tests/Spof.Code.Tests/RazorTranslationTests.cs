@@ -98,12 +98,12 @@ public sealed class RazorTranslationTests
     public void Directives_become_attributes_and_members_on_their_lines()
     {
         using var repository = CreateShop()
-            .With(
+            .AddFile(
                 "Pages/_Imports.razor",
                 "@namespace Acme\n@layout Shop.Pages.Missing\n@inject HttpClient Http\n@attribute [Obsolete]"
             )
-            .With("Pages/Cart/_Imports.razor", "@layout Child")
-            .With(
+            .AddFile("Pages/Cart/_Imports.razor", "@layout Child")
+            .AddFile(
                 "Pages/Cart/List.razor",
                 """
                 @page "/cart"
@@ -117,8 +117,8 @@ public sealed class RazorTranslationTests
                 @ToString()
                 """
             )
-            .With("Pages/Child.razor", "")
-            .With("Pages/Missing.cs", "namespace Shop.Pages; public class Missing;");
+            .AddFile("Pages/Child.razor", "")
+            .AddFile("Pages/Missing.cs", "namespace Shop.Pages; public class Missing;");
 
         var compilation = Compile(repository);
 
@@ -147,11 +147,11 @@ public sealed class RazorTranslationTests
     public void Only_a_view_with_a_page_directive_has_a_route_and_views_of_one_name_stay_apart()
     {
         using var repository = CreateShop()
-            .With("Pages/_ViewImports.cshtml", "@namespace Acme")
-            .With("Pages/Cart.cshtml.cs", "namespace Acme; public class Cart { public int Count => 1; }")
-            .With("Pages/Cart.cshtml", "@page\n@model Cart\n@Model.Count @ViewData[\"a\"] @Html.DisplayFor(m => m.Count)")
-            .With("Pages/Old/Cart.cshtml", "@namespace Acme\n@page \"{id?}\"")
-            .With("Views/Cart.cshtml", "@model Acme.Cart\n@Model.Count");
+            .AddFile("Pages/_ViewImports.cshtml", "@namespace Acme")
+            .AddFile("Pages/Cart.cshtml.cs", "namespace Acme; public class Cart { public int Count => 1; }")
+            .AddFile("Pages/Cart.cshtml", "@page\n@model Cart\n@Model.Count @ViewData[\"a\"] @Html.DisplayFor(m => m.Count)")
+            .AddFile("Pages/Old/Cart.cshtml", "@namespace Acme\n@page \"{id?}\"")
+            .AddFile("Views/Cart.cshtml", "@model Acme.Cart\n@Model.Count");
 
         var compilation = Compile(repository);
 
@@ -166,21 +166,21 @@ public sealed class RazorTranslationTests
 
     private static Repository CreateShop() =>
         new Repository()
-            .With("Shop.csproj", Project)
-            .With("Program.cs", "WebApplication.Create().Run();")
-            .With("Pages/Child.razor", "<p/>")
-            .With("Pages/Grid.razor", "@typeparam TItem where TItem : notnull");
+            .AddFile("Shop.csproj", Project)
+            .AddFile("Program.cs", "WebApplication.Create().Run();")
+            .AddFile("Pages/Child.razor", "<p/>")
+            .AddFile("Pages/Grid.razor", "@typeparam TItem where TItem : notnull");
 
     private static Compilation Compile(Repository repository)
     {
         var compiled = repository.Compile("Shop.csproj");
-        Assert.Empty(compiled.Errors());
+        Assert.Empty(compiled.GetErrors());
         return compiled;
     }
 
     private static void AssertRenders(string path, string markup, string expected)
     {
-        using var repository = CreateShop().With(path, markup + Members);
+        using var repository = CreateShop().AddFile(path, markup + Members);
         var actual = string.Concat(GetStatements(Compile(repository), path));
         Assert.Equal(RemoveWhiteSpace(expected), RemoveWhiteSpace(actual));
     }

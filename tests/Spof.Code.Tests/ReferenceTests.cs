@@ -8,22 +8,22 @@ public sealed class ReferenceTests
     [Fact]
     public async Task Calls_into_packages_that_were_never_restored_bind()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
         var compilation = repository.Compile("Shop.csproj");
         Assert.Equal(
             "Microsoft.Extensions.DependencyInjection.ResilienceHttpClientBuilderExtensions.AddStandardResilienceHandler",
-            compilation.Bound("AddStandardResilienceHandler")
+            compilation.GetBoundMethod("AddStandardResilienceHandler")
         );
         Assert.Equal(
             "Microsoft.EntityFrameworkCore.NpgsqlDbContextOptionsBuilderExtensions.UseNpgsql",
-            compilation.Bound("UseNpgsql")
+            compilation.GetBoundMethod("UseNpgsql")
         );
         Assert.Equal(
             "Npgsql.EntityFrameworkCore.PostgreSQL.Infrastructure.NpgsqlDbContextOptionsBuilder.EnableRetryOnFailure",
-            compilation.Bound("EnableRetryOnFailure")
+            compilation.GetBoundMethod("EnableRetryOnFailure")
         );
-        Assert.Equal("StackExchange.Redis.ConnectionMultiplexer.Connect", compilation.Bound("Connect"));
-        Assert.Empty(compilation.Errors());
+        Assert.Equal("StackExchange.Redis.ConnectionMultiplexer.Connect", compilation.GetBoundMethod("Connect"));
+        Assert.Empty(compilation.GetErrors());
 
         var project = Assert.Single((await repository.ReadAsync()).Projects);
         Assert.Equal(
@@ -33,9 +33,9 @@ public sealed class ReferenceTests
         Assert.Empty(project.Load.PackagesMissing);
     }
 
-    private static Repository Shop() =>
+    private static Repository CreateShop() =>
         new Repository()
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -48,7 +48,7 @@ public sealed class ReferenceTests
                 </Project>
                 """
             )
-            .With(
+            .AddFile(
                 "Program.cs",
                 """
                 using Microsoft.EntityFrameworkCore;
@@ -64,7 +64,7 @@ public sealed class ReferenceTests
                 """
             );
 
-    /// <summary>Other projects of the machine were restored and left a part of what this one needs.</summary>
+    /// <summary>Restores of other projects on the machine have left some of the packages that this project needs.</summary>
     [Theory]
     [InlineData("Microsoft.EntityFrameworkCore")]
     [InlineData(
@@ -73,11 +73,11 @@ public sealed class ReferenceTests
         "Microsoft.EntityFrameworkCore.Relational"
     )]
     [InlineData("Microsoft.Data.SqlClient")]
-    public async Task A_database_is_found_where_the_machine_holds_only_a_part_of_its_packages(params string[] restored)
+    public async Task A_database_is_found_if_only_some_of_its_packages_are_available(params string[] restored)
     {
         using var repository = new Repository()
-            .WithRestored(restored)
-            .With(
+            .AddRestoredPackages(restored)
+            .AddFile(
                 "Shop.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -89,7 +89,7 @@ public sealed class ReferenceTests
                 </Project>
                 """
             )
-            .With(
+            .AddFile(
                 "Program.cs",
                 """
                 using Microsoft.EntityFrameworkCore;
@@ -110,7 +110,7 @@ public sealed class ReferenceTests
     public void A_worker_that_was_never_restored_takes_hosting_from_the_targeting_pack()
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Worker.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Worker">
@@ -119,7 +119,7 @@ public sealed class ReferenceTests
                 </Project>
                 """
             )
-            .With(
+            .AddFile(
                 "Program.cs",
                 """
                 using RabbitMQ.Client;
@@ -137,19 +137,22 @@ public sealed class ReferenceTests
                 """
             );
         var compilation = repository.Compile("Worker.csproj");
-        Assert.Empty(compilation.Errors());
-        Assert.Equal("RabbitMQ.Client.ConnectionFactory.CreateConnectionAsync", compilation.Bound("CreateConnectionAsync"));
+        Assert.Empty(compilation.GetErrors());
+        Assert.Equal(
+            "RabbitMQ.Client.ConnectionFactory.CreateConnectionAsync",
+            compilation.GetBoundMethod("CreateConnectionAsync")
+        );
     }
 
     [Fact]
     public void Code_for_version_6_of_the_RabbitMQ_client_binds()
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><PackageReference Include="RabbitMQ.Client" Version="6.8.1" /></ItemGroup></Project>"""
             )
-            .With(
+            .AddFile(
                 "Sender.cs",
                 """
                 using RabbitMQ.Client;
@@ -165,18 +168,18 @@ public sealed class ReferenceTests
                 }
                 """
             );
-        Assert.Empty(repository.Compile("App.csproj").Errors());
+        Assert.Empty(repository.Compile("App.csproj").GetErrors());
     }
 
     [Fact]
     public void Polly_7_and_8_bind_side_by_side()
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><PackageReference Include="Microsoft.Extensions.Http.Polly" Version="8.0.0" /></ItemGroup></Project>"""
             )
-            .With(
+            .AddFile(
                 "Setup.cs",
                 """
                 using Microsoft.Extensions.DependencyInjection;
@@ -194,46 +197,46 @@ public sealed class ReferenceTests
                 }
                 """
             );
-        Assert.Empty(repository.Compile("App.csproj").Errors());
+        Assert.Empty(repository.Compile("App.csproj").GetErrors());
     }
 
     [Fact]
-    public void A_missing_Polly_binds_beside_a_part_of_it_that_is_at_hand()
+    public void A_missing_Polly_binds_even_if_one_of_its_packages_is_available()
     {
         using var repository = new Repository()
-            .WithPackage(
+            .AddPackage(
                 "Polly.Core",
                 "8.0.0",
                 "namespace Polly { public sealed class ResiliencePipeline { } } namespace Polly.Timeout { public class TimeoutRejectedException : System.Exception { } } namespace Polly.CircuitBreaker { public enum CircuitState { Closed } }"
             )
-            .With(
+            .AddFile(
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><PackageReference Include="Polly" Version="7.2.4" /><PackageReference Include="Polly.Core" Version="8.0.0" /></ItemGroup></Project>"""
             )
-            .With(
+            .AddFile(
                 "Calls.cs",
                 "using Polly; class Calls { Task Do() => Policy.Handle<HttpRequestException>().RetryAsync(3).ExecuteAsync(() => Task.CompletedTask); }"
             );
-        Assert.Empty(repository.Compile("App.csproj").Errors());
+        Assert.Empty(repository.Compile("App.csproj").GetErrors());
     }
 
     [Fact]
-    public async Task A_package_in_the_local_folder_is_used_and_brings_what_it_depends_on()
+    public async Task A_package_in_the_local_folder_is_used_with_its_dependencies()
     {
         using var repository = new Repository()
-            .WithPackage(
+            .AddPackage(
                 "Acme.Client",
                 "1.2.0",
                 "namespace Acme { public static class Client { public static void Call() { } } }",
                 dependencies: """<group targetFramework=".NETStandard2.0"><dependency id="Acme.Core" version="1.0.0" /></group>"""
             )
-            .WithPackage("Acme.Core", "1.0.0", "namespace Acme { public static class Core { public static void Ping() { } } }")
-            .With(
+            .AddPackage("Acme.Core", "1.0.0", "namespace Acme { public static class Core { public static void Ping() { } } }")
+            .AddFile(
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Acme.Client" Version="1.2.0" /><PackageReference Include="Acme.Gone" Version="1.0.0" /></ItemGroup></Project>"""
             )
-            .With("A.cs", "class A { void M() { Acme.Client.Call(); Acme.Core.Ping(); } }");
-        Assert.Empty(repository.Compile("App.csproj").Errors());
+            .AddFile("A.cs", "class A { void M() { Acme.Client.Call(); Acme.Core.Ping(); } }");
+        Assert.Empty(repository.Compile("App.csproj").GetErrors());
         var model = await repository.ReadAsync();
         var load = Assert.Single(model.Projects).Load;
         Assert.Equal(2, load.PackagesResolved);
@@ -246,32 +249,32 @@ public sealed class ReferenceTests
     }
 
     [Fact]
-    public void The_nearest_folder_of_a_package_is_taken()
+    public void The_nearest_target_framework_folder_of_a_package_is_used()
     {
         using var repository = new Repository()
-            .WithPackage("Acme", "1.0.0", "public class Old;", "lib/netstandard2.0")
-            .WithPackage("Acme", "1.0.0", "public class Fits;", "lib/net8.0")
-            .WithPackage("Acme", "1.0.0", "public class TooNew;", "lib/net99.0")
-            .With(
+            .AddPackage("Acme", "1.0.0", "public class Old;", "lib/netstandard2.0")
+            .AddPackage("Acme", "1.0.0", "public class Fits;", "lib/net8.0")
+            .AddPackage("Acme", "1.0.0", "public class TooNew;", "lib/net99.0")
+            .AddFile(
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
             )
-            .With("A.cs", "class A : Fits;");
-        Assert.Empty(repository.Compile("App.csproj").Errors());
+            .AddFile("A.cs", "class A : Fits;");
+        Assert.Empty(repository.Compile("App.csproj").GetErrors());
     }
 
     [Fact]
     public async Task Packages_of_a_restored_project_come_from_its_assets_file()
     {
         using var repository = new Repository()
-            .WithPackage("Acme", "1.0.0", "public class One;", "lib/net8.0")
-            .WithPackage("Acme", "1.5.0", "public class OneAndAHalf;", "lib/net8.0")
-            .With(
+            .AddPackage("Acme", "1.0.0", "public class One;", "lib/net8.0")
+            .AddPackage("Acme", "1.5.0", "public class OneAndAHalf;", "lib/net8.0")
+            .AddFile(
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
             )
-            .With("A.cs", "class A : OneAndAHalf;")
-            .With(
+            .AddFile("A.cs", "class A : OneAndAHalf;")
+            .AddFile(
                 "obj/project.assets.json",
                 """
                 {
@@ -281,7 +284,7 @@ public sealed class ReferenceTests
                 }
                 """
             );
-        Assert.Empty(repository.Compile("App.csproj").Errors());
+        Assert.Empty(repository.Compile("App.csproj").GetErrors());
         var load = Assert.Single((await repository.ReadAsync()).Projects).Load;
         Assert.Equal(["Acme/1.5.0"], load.PackagesRestored);
         Assert.Empty(load.PackagesLocal);
@@ -293,53 +296,53 @@ public sealed class ReferenceTests
     [InlineData(
         """{ "targets": { "net10.0": { "Acme/1.0.0": { "type": "package", "compile": { "../../../x.dll": {} } } } }, "libraries": { "Acme/1.0.0": { "path": ".." } } }"""
     )]
-    public void An_assets_file_that_says_nothing_useful_leaves_the_package_folders(string assets)
+    public void An_unusable_assets_file_falls_back_to_the_package_folders(string assets)
     {
         using var repository = new Repository()
-            .WithPackage("Acme", "1.0.0", "public class One;")
-            .With(
+            .AddPackage("Acme", "1.0.0", "public class One;")
+            .AddFile(
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
             )
-            .With("A.cs", "class A : One;")
-            .With("obj/project.assets.json", assets);
-        Assert.Empty(repository.Compile("App.csproj").Errors());
+            .AddFile("A.cs", "class A : One;")
+            .AddFile("obj/project.assets.json", assets);
+        Assert.Empty(repository.Compile("App.csproj").GetErrors());
     }
 
     [Fact]
     public void Packages_flow_from_referenced_projects_unless_they_are_private()
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Lib/Lib.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="StackExchange.Redis" Version="2.8.0" /><PackageReference Include="MySqlConnector" Version="2.0.0" PrivateAssets="all" /></ItemGroup></Project>"""
             )
-            .With("App/App.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""")
-            .With("App/A.cs", "class A { object M() => StackExchange.Redis.ConnectionMultiplexer.Connect(\"c\"); }");
+            .AddFile("App/App.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""")
+            .AddFile("App/A.cs", "class A { object M() => StackExchange.Redis.ConnectionMultiplexer.Connect(\"c\"); }");
         var compilation = repository.Compile("App/App.csproj", [repository.ReadProject("Lib/Lib.csproj")]);
         Assert.NotNull(compilation.GetTypeByMetadataName("StackExchange.Redis.ConnectionMultiplexer"));
         Assert.Null(compilation.GetTypeByMetadataName("MySqlConnector.MySqlConnection"));
     }
 
     [Fact]
-    public void What_the_tool_brings_never_stands_beside_the_real_library()
+    public void A_bundled_library_is_never_referenced_together_with_the_real_one()
     {
         using var repository = new Repository()
-            .WithPackage(
+            .AddPackage(
                 "StackExchange.Redis",
                 "2.8.0",
                 "namespace StackExchange.Redis { public class ConnectionMultiplexer { public static void Connect(string s) { } } }"
             )
-            .With(
+            .AddFile(
                 "App.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
                 <ItemGroup><PackageReference Include="StackExchange.Redis" Version="2.8.0" /><PackageReference Include="Microsoft.Extensions.Caching.StackExchangeRedis" Version="8.0.0" /></ItemGroup></Project>
                 """
             )
-            .With("A.cs", "class A { void M() => StackExchange.Redis.ConnectionMultiplexer.Connect(\"c\"); }");
+            .AddFile("A.cs", "class A { void M() => StackExchange.Redis.ConnectionMultiplexer.Connect(\"c\"); }");
         var compilation = repository.Compile("App.csproj");
-        Assert.Empty(compilation.Errors());
+        Assert.Empty(compilation.GetErrors());
         Assert.Single(compilation.GetTypesByMetadataName("StackExchange.Redis.ConnectionMultiplexer"));
         Assert.NotNull(compilation.GetTypeByMetadataName("Microsoft.Extensions.Caching.StackExchangeRedis.RedisCacheOptions"));
     }
@@ -359,13 +362,13 @@ public sealed class ReferenceTests
     public async Task Without_a_restore_only_exactly_the_requested_version_is_used(string requested, bool isUsed)
     {
         using var repository = new Repository()
-            .WithPackage("Acme", "6.4.0", "public class One;")
-            .WithPackage("Acme", "6.8.1", "public class Two;")
-            .With(
+            .AddPackage("Acme", "6.4.0", "public class One;")
+            .AddPackage("Acme", "6.8.1", "public class Two;")
+            .AddFile(
                 "App.csproj",
                 $"""<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Acme" Version="{requested}" /></ItemGroup></Project>"""
             )
-            .With("A.cs", "class A;");
+            .AddFile("A.cs", "class A;");
 
         var load = Assert.Single((await repository.ReadAsync()).Projects).Load;
 
@@ -374,28 +377,28 @@ public sealed class ReferenceTests
     }
 
     [Fact]
-    public void Without_a_targeting_pack_the_installed_runtime_serves()
+    public void Without_a_targeting_pack_the_installed_runtime_is_used()
     {
         var runtime = Path.GetFullPath(
             Path.Join(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..")
         );
         using var repository = new Repository();
         Directory.CreateSymbolicLink(repository["shared"], Path.Combine(runtime, "shared"));
-        var paths = new FrameworkAssemblies([repository.Root], []).Paths(
-            FrameworkAssemblies.Net,
+        var paths = new FrameworkAssemblyLocator([repository.Root], []).GetAssemblyPaths(
+            FrameworkAssemblyLocator.NetCoreFrameworkName,
             Projects.TargetFrameworks.Parse("net8.0")!
         );
         Assert.Contains(paths, p => Path.GetFileName(p) == "System.Net.Http.dll");
         Assert.All(paths, p => Assert.StartsWith(repository.Root, p, StringComparison.Ordinal));
     }
 
-    private static Repository Central(string versions) =>
+    private static Repository CreateCentralPackageRepository(string versions) =>
         new Repository()
-            .With(
+            .AddFile(
                 "Directory.Packages.props",
                 $"<Project><PropertyGroup><ManagePackageVersionsCentrally>true</ManagePackageVersionsCentrally></PropertyGroup><ItemGroup>{versions}</ItemGroup></Project>"
             )
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -404,7 +407,7 @@ public sealed class ReferenceTests
                 </Project>
                 """
             )
-            .With(
+            .AddFile(
                 "Program.cs",
                 """
                 using Refit;
@@ -414,12 +417,12 @@ public sealed class ReferenceTests
                 interface IStock { [Get("/x")] Task<string> Get(); }
                 """
             )
-            .WithPackage("Refit.HttpClientFactory", "99.0.0", "public class Unrelated;");
+            .AddPackage("Refit.HttpClientFactory", "99.0.0", "public class Unrelated;");
 
     [Fact]
-    public async Task A_package_without_a_central_version_is_a_gap_and_not_taken_from_what_lies_about()
+    public async Task A_package_without_a_central_version_is_a_gap_and_no_local_version_is_used()
     {
-        using var repository = Central("");
+        using var repository = CreateCentralPackageRepository("");
         var model = await repository.ReadAsync();
         var gap = Assert.Single(model.Gaps);
         Assert.Equal(("Shop.csproj", 3, Spof.Model.GapKind.Unread), (gap.At.Path, gap.At.Line, gap.Kind));
@@ -432,9 +435,9 @@ public sealed class ReferenceTests
     [Theory]
     [InlineData("<PackageVersion Include=\"Refit.HttpClientFactory\" Version=\"8.0.0\" />")]
     [InlineData("<PackageVersion Include=\"refit.httpclientfactory\" Version=\"8.0.0\" />")]
-    public async Task A_package_with_a_central_version_is_no_gap(string version)
+    public async Task A_package_with_a_central_version_is_not_a_gap(string version)
     {
-        using var repository = Central(version);
+        using var repository = CreateCentralPackageRepository(version);
         Assert.Empty((await repository.ReadAsync()).Gaps);
     }
 }

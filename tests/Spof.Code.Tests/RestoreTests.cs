@@ -5,10 +5,10 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>Restoring on request: from a feed that is a folder, so that no network is needed.</summary>
+/// <summary>Tests restore on request. The feed is a folder, so no network is needed.</summary>
 public sealed class RestoreTests
 {
-    private static string Project(string version) =>
+    private static string CreateProject(string version) =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup><TargetFramework>net10.0</TargetFramework><RestorePackagesPath>$(MSBuildThisFileDirectory)../../packages</RestorePackagesPath></PropertyGroup>
@@ -16,25 +16,25 @@ public sealed class RestoreTests
             </Project>
             """;
 
-    /// <summary>Two projects, and a feed with version 1.0.0 of the package that both ask for.</summary>
-    private static Repository Shop(string secondVersion = "1.0.0")
+    /// <summary>Creates two projects and a feed with version 1.0.0 of the package that both reference.</summary>
+    private static Repository CreateShop(string secondVersion = "1.0.0")
     {
         var repository = new Repository()
-            .With("One/One.csproj", Project("1.0.0"))
-            .With("One/A.cs", "class A { void M() => Acme.Client.Call(); }")
-            .With("Two/Two.csproj", Project(secondVersion))
-            .With("Two/A.cs", "class A { void M() => Acme.Client.Call(); }")
-            .With(
+            .AddFile("One/One.csproj", CreateProject("1.0.0"))
+            .AddFile("One/A.cs", "class A { void M() => Acme.Client.Call(); }")
+            .AddFile("Two/Two.csproj", CreateProject(secondVersion))
+            .AddFile("Two/A.cs", "class A { void M() => Acme.Client.Call(); }")
+            .AddFile(
                 "nuget.config",
                 """<configuration><packageSources><clear /><add key="local" value="../outside/feed" /></packageSources></configuration>"""
             )
-            .WithPackage(
+            .AddPackage(
                 "Acme.Client",
                 "1.0.0",
                 "namespace Acme { public static class Client { public static void Call() { } } }"
             );
 
-        // The harness makes a restored package; as a feed has it, it is the same in a file.
+        // The harness creates an extracted package. A feed needs the same content as an archive.
         var nuspec = Path.Combine(repository.Packages, "acme.client", "1.0.0", "acme.client.nuspec");
         File.WriteAllText(
             nuspec,
@@ -54,31 +54,31 @@ public sealed class RestoreTests
         return repository;
     }
 
-    private static (string, int)[] Packages(CodeModel model) =>
+    private static (string, int)[] GetPackages(CodeModel model) =>
         [.. model.Projects.Select(p => (p.AssemblyName, p.Load.PackagesResolved))];
 
     [Fact]
-    public async Task Nothing_is_restored_unless_asked_for()
+    public async Task Nothing_is_restored_unless_requested()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
 
         var before = await repository.ReadAsync();
-        Assert.Equal([("One", 0), ("Two", 0)], Packages(before));
+        Assert.Equal([("One", 0), ("Two", 0)], GetPackages(before));
         Assert.False(Directory.Exists(repository["One/obj"]));
 
         var after = await repository.ReadAsync(restores: true);
-        Assert.Equal([("One", 1), ("Two", 1)], Packages(after));
+        Assert.Equal([("One", 1), ("Two", 1)], GetPackages(after));
         Assert.Empty(after.Gaps);
     }
 
     [Fact]
-    public async Task What_cannot_be_restored_is_named_with_its_codes_and_the_others_are()
+    public async Task A_failed_restore_is_reported_with_its_error_codes_and_other_projects_are_restored()
     {
-        using var repository = Shop("9.0.0").With("Three/Three.csproj", """<Project Sdk="Acme.Build.Sdk/1.0.0" />""");
+        using var repository = CreateShop("9.0.0").AddFile("Three/Three.csproj", """<Project Sdk="Acme.Build.Sdk/1.0.0" />""");
 
         var model = await repository.ReadAsync(restores: true);
 
-        Assert.Equal([("One", 1), ("Three", 0), ("Two", 0)], Packages(model));
+        Assert.Equal([("One", 1), ("Three", 0), ("Two", 0)], GetPackages(model));
         Assert.Equal(
             [
                 "Three/Three.csproj:1 --restore: restore failed for this project (NU1503); only local packages are used.",
@@ -91,7 +91,7 @@ public sealed class RestoreTests
     [Fact]
     public async Task An_exact_scan_reports_a_failed_restore_as_a_gap_of_that_project()
     {
-        using var repository = Shop("9.0.0");
+        using var repository = CreateShop("9.0.0");
         Assert.DoesNotContain((await repository.ReadAsync(isExact: true)).Gaps, g => g.IsError);
         await repository.ReadAsync(restores: true);
 
@@ -103,7 +103,7 @@ public sealed class RestoreTests
             ],
             model.Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}")
         );
-        Assert.Equal([("One", 1), ("Two", 0)], Packages(model));
+        Assert.Equal([("One", 1), ("Two", 0)], GetPackages(model));
         Assert.Equal(["Acme.Client"], model.Projects[1].Load.PackagesMissing);
     }
 
@@ -111,7 +111,7 @@ public sealed class RestoreTests
     public async Task An_exact_scan_reports_no_gap_for_a_restore_with_warnings()
     {
         // The feed has only 1.0.0, so NuGet takes that and warns (NU1603).
-        using var repository = Shop("0.9.0");
+        using var repository = CreateShop("0.9.0");
         await repository.ReadAsync(restores: true);
         Assert.Contains("NU1603", File.ReadAllText(repository["Two/obj/project.assets.json"]), StringComparison.Ordinal);
 
@@ -121,10 +121,10 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task A_feed_that_does_not_answer_costs_no_scan_and_its_password_is_not_told()
+    public async Task An_unreachable_feed_does_not_fail_the_scan_and_its_password_is_not_shown()
     {
-        using var repository = Shop()
-            .With(
+        using var repository = CreateShop()
+            .AddFile(
                 "nuget.config",
                 """
                 <configuration><packageSources><clear /><add key="local" value="http://user:hunter2hunter2@localhost:9/index.json" allowInsecureConnections="true" /></packageSources>
@@ -140,9 +140,10 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task An_SDK_that_is_not_installed_restores_nothing_and_says_so()
+    public async Task A_missing_SDK_skips_the_restore_and_is_reported()
     {
-        using var repository = Shop().With("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
+        using var repository = CreateShop()
+            .AddFile("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
 
         var gap = Assert.Single((await repository.ReadAsync(restores: true)).Gaps, g => g.IsError);
 
@@ -153,9 +154,9 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task It_stops_when_asked_to()
+    public async Task A_restore_stops_when_canceled()
     {
-        using var repository = Shop();
+        using var repository = CreateShop();
         using var cancelled = new CancellationTokenSource();
         await cancelled.CancelAsync();
 
@@ -167,16 +168,16 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task What_is_restored_makes_a_kept_result_old_and_what_is_not_is_told_again()
+    public async Task A_successful_restore_invalidates_the_cache_and_a_failed_one_is_reported_again()
     {
-        using var repository = Shop("9.0.0");
+        using var repository = CreateShop("9.0.0");
         var cache = Path.Combine(repository.Root, "..", "cache");
 
         await repository.ReadAsync(cache: cache);
         var first = await repository.ReadAsync(cache: cache, restores: true);
         var second = await repository.ReadAsync(cache: cache, restores: true);
 
-        Assert.Equal([("One", 1), ("Two", 0)], Packages(first));
+        Assert.Equal([("One", 1), ("Two", 0)], GetPackages(first));
         Assert.Equal(first.Gaps, second.Gaps);
         Assert.Contains(second.Gaps, g => g.Reason.Contains("NU1102", StringComparison.Ordinal));
     }

@@ -2,7 +2,7 @@ using Spof.Code.Tests.Harness;
 
 namespace Spof.Code.Tests;
 
-/// <summary>What a scanned folder sees of the repository around it.</summary>
+/// <summary>Tests which files of the enclosing repository apply to a scanned folder.</summary>
 public sealed class RootTests
 {
     private const string Plain =
@@ -15,33 +15,33 @@ public sealed class RootTests
         </Project>
         """;
 
-    private static Repository Repository() =>
+    private static Repository CreateRepository() =>
         new Repository()
-            .With("Directory.Build.props", Props)
-            .With("shared/Shared.cs", "class Shared;")
-            .With("src/A/A.csproj", Plain)
-            .With("src/B/B.csproj", Plain);
+            .AddFile("Directory.Build.props", Props)
+            .AddFile("shared/Shared.cs", "class Shared;")
+            .AddFile("src/A/A.csproj", Plain)
+            .AddFile("src/B/B.csproj", Plain);
 
     [Fact]
-    public async Task Build_files_above_the_scanned_folder_count_up_to_the_root()
+    public async Task Build_files_above_the_scanned_folder_apply_up_to_the_root()
     {
-        using var repository = Repository();
+        using var repository = CreateRepository();
         var project = Assert.Single((await repository.ReadAsync(folder: "src/A")).Projects);
         Assert.Equal(("Acme.A", "A.csproj", 1), (project.AssemblyName, project.Path, project.Load.Files));
     }
 
     [Fact]
-    public async Task Build_files_above_a_project_file_count_up_to_the_root()
+    public async Task Build_files_above_a_project_file_apply_up_to_the_root()
     {
-        using var repository = Repository();
+        using var repository = CreateRepository();
         var project = Assert.Single((await repository.ReadAsync("A.csproj", folder: "src/A")).Projects);
         Assert.Equal(("Acme.A", "A.csproj"), (project.AssemblyName, project.Path));
     }
 
     [Fact]
-    public async Task Build_files_above_the_root_do_not_count()
+    public async Task Build_files_above_the_root_do_not_apply()
     {
-        using var repository = Repository();
+        using var repository = CreateRepository();
         var model = await new CodeReader().ReadAsync(
             new CodeReaderOptions
             {
@@ -58,8 +58,8 @@ public sealed class RootTests
     [Fact]
     public async Task A_referenced_project_beside_the_scanned_folder_is_read()
     {
-        using var repository = Repository()
-            .With(
+        using var repository = CreateRepository()
+            .AddFile(
                 "src/A/A.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="../B/B.csproj" /></ItemGroup></Project>"""
             );
@@ -69,9 +69,9 @@ public sealed class RootTests
     }
 
     [Fact]
-    public async Task Places_outside_the_scanned_folder_are_named_from_it()
+    public async Task Locations_outside_the_scanned_folder_are_relative_to_it()
     {
-        using var repository = Repository().With("Directory.Build.props", "<Project>");
+        using var repository = CreateRepository().AddFile("Directory.Build.props", "<Project>");
         Assert.Equal("../../Directory.Build.props", Assert.Single((await repository.ReadAsync(folder: "src/A")).Gaps).At.Path);
     }
 
@@ -80,9 +80,9 @@ public sealed class RootTests
     [InlineData("A/")]
     [InlineData("./A/")]
     [InlineData("A.csproj")]
-    public async Task Exclusions_start_at_the_scanned_folder(string pattern)
+    public async Task Exclusions_are_relative_to_the_scanned_folder(string pattern)
     {
-        using var repository = Repository();
+        using var repository = CreateRepository();
         Assert.Equal(
             ["Acme.B"],
             (await repository.ReadAsync(folder: "src", exclude: [pattern])).Projects.Select(p => p.AssemblyName)

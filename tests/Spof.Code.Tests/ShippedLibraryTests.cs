@@ -4,7 +4,9 @@ using Spof.Code.References;
 
 namespace Spof.Code.Tests;
 
-/// <summary>The libraries that the tool brings along say the same as the packages that they are made of.</summary>
+/// <summary>
+/// Tests that the libraries bundled with the tool have the same API as the packages that they are generated from.
+/// </summary>
 public sealed class ShippedLibraryTests
 {
     private static readonly SymbolDisplayFormat Signature = new(
@@ -22,31 +24,31 @@ public sealed class ShippedLibraryTests
             | SymbolDisplayParameterOptions.IncludeOptionalBrackets
     );
 
-    /// <summary>The framework and the packages, as tests compile against them.</summary>
+    /// <summary>The framework and package assemblies that tests compile against.</summary>
     private static readonly string[] Bag = File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "refs.txt"));
 
-    /// <summary>Id, version, assemblies and what comes with them, of each package.</summary>
-    private static readonly string[][] Index = [.. File.ReadLines(ShippedLibraries.Index).Select(l => l.Split('\t'))];
+    /// <summary>The ID, version, assemblies and dependencies of each package.</summary>
+    private static readonly string[][] Index = [.. File.ReadLines(BundledLibraries.IndexPath).Select(l => l.Split('\t'))];
 
     [Fact]
-    public void Everything_public_of_a_package_is_there_and_nothing_else()
+    public void A_bundled_library_has_exactly_the_public_API_of_its_package()
     {
-        var real = Assemblies(Bag);
-        var shipped = Assemblies(
+        var real = LoadAssemblies(Bag);
+        var shipped = LoadAssemblies(
             Bag.Where(p => p.Contains(".App.Ref", StringComparison.Ordinal))
                 .Concat(
                     Index
                         .SelectMany(l => l[2].Split(',', StringSplitOptions.RemoveEmptyEntries))
                         .Distinct()
                         .Where(a => Path.GetFileName(a) == a) // A second version lies in a folder of its own.
-                        .Select(a => Path.Join(ShippedLibraries.Folder, a))
+                        .Select(a => Path.Join(BundledLibraries.Folder, a))
                 )
         );
         var compared = 0;
         foreach (var assembly in shipped.Where(a => real.ContainsKey(a.Key)))
         {
-            var differences = Surface(real[assembly.Key]);
-            differences.SymmetricExceptWith(Surface(assembly.Value));
+            var differences = GetPublicApi(real[assembly.Key]);
+            differences.SymmetricExceptWith(GetPublicApi(assembly.Value));
             Assert.True(differences.Count == 0, $"{assembly.Key}: {string.Join('\n', differences.Take(20))}");
             compared++;
         }
@@ -55,7 +57,7 @@ public sealed class ShippedLibraryTests
     }
 
     [Fact]
-    public void Of_two_versions_the_one_with_the_wanted_API_is_taken()
+    public void The_bundled_version_with_the_requested_API_is_selected()
     {
         Assert.Equal("6.8.1", Version("5.2.0"));
         Assert.Equal("6.8.1", Version("6.4.0"));
@@ -66,21 +68,21 @@ public sealed class ShippedLibraryTests
         static string Version(string wanted)
         {
             var request = new PackageRequest("rabbitmq.client", PackageVersions.ParseRange(wanted), IsDirect: true);
-            return Assert.Single(ShippedLibraries.For([request], _ => false)).Version!.ToNormalizedString();
+            return Assert.Single(BundledLibraries.FindFallbacks([request], _ => false)).Version!.ToNormalizedString();
         }
     }
 
     [Fact]
-    public void Each_library_is_named_with_its_licence()
+    public void Each_library_is_listed_with_its_license()
     {
-        var notices = File.ReadAllText(Path.Join(ShippedLibraries.Folder, "THIRD-PARTY-NOTICES.txt"));
+        var notices = File.ReadAllText(Path.Join(BundledLibraries.Folder, "THIRD-PARTY-NOTICES.txt"));
         Assert.All(Index.Where(l => l[1].Length > 1), l =>
             Assert.Contains($"\n{l[0]} {l[1]}: ", notices, StringComparison.Ordinal)
         );
         Assert.Contains("Permission is hereby granted, free of charge", notices, StringComparison.Ordinal);
     }
 
-    private static Dictionary<string, IAssemblySymbol> Assemblies(IEnumerable<string> paths)
+    private static Dictionary<string, IAssemblySymbol> LoadAssemblies(IEnumerable<string> paths)
     {
         var compilation = CSharpCompilation.Create("All", references: paths.Select(p => MetadataReference.CreateFromFile(p)));
         return compilation
@@ -90,16 +92,16 @@ public sealed class ShippedLibraryTests
             .ToDictionary(a => a.Name);
     }
 
-    private static HashSet<string> Surface(IAssemblySymbol assembly) =>
-        [.. Public(assembly.GlobalNamespace).Select(m => m.ToDisplayString(Signature))];
+    private static HashSet<string> GetPublicApi(IAssemblySymbol assembly) =>
+        [.. GetPublicSymbols(assembly.GlobalNamespace).Select(m => m.ToDisplayString(Signature))];
 
-    private static IEnumerable<ISymbol> Public(INamespaceOrTypeSymbol space) =>
+    private static IEnumerable<ISymbol> GetPublicSymbols(INamespaceOrTypeSymbol space) =>
         space
             .GetMembers()
             .SelectMany(m =>
                 m switch
                 {
-                    INamespaceSymbol inner => Public(inner),
+                    INamespaceSymbol inner => GetPublicSymbols(inner),
                     {
                         DeclaredAccessibility: not (
                             Accessibility.Public
@@ -107,7 +109,7 @@ public sealed class ShippedLibraryTests
                             or Accessibility.ProtectedOrInternal
                         )
                     } => [],
-                    INamedTypeSymbol type => Public(type).Prepend(type),
+                    INamedTypeSymbol type => GetPublicSymbols(type).Prepend(type),
                     _ => [m],
                 }
             );

@@ -57,6 +57,6 @@ public sealed class ShownCodeTests
     private static string Quote(string code)
     {
         var tree = CSharpSyntaxTree.ParseText(code, cancellationToken: TestContext.Current.CancellationToken);
-        return ShownCode.LineOf(tree, tree.GetText(TestContext.Current.CancellationToken).Lines[0].Span);
+        return CodeLineRedactor.GetRedactedLine(tree, tree.GetText(TestContext.Current.CancellationToken).Lines[0].Span);
     }
 }

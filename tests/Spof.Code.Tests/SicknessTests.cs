@@ -4,8 +4,8 @@ using Spof.Model;
 namespace Spof.Code.Tests;
 
 /// <summary>
-/// What ails real repositories. Each of these must be listed with its place, must cost nothing of the project beside it, and what of the
-/// sick project can be read is read.
+/// Tests common defects of real repositories. Each defect must be reported with its location and must not affect other projects.
+/// The readable part of the broken project must still be read.
 /// </summary>
 public sealed class SicknessTests
 {
@@ -24,25 +24,25 @@ public sealed class SicknessTests
     private const string Healthy = "api.stripe.com";
     private const string Sick = "api.twilio.com";
 
-    private static string Client(string host) => Payments.Replace("HOST", host, StringComparison.Ordinal);
+    private static string CreateClient(string host) => Payments.Replace("HOST", host, StringComparison.Ordinal);
 
-    private static string Project(
+    private static string CreateProject(
         string body = "",
         string sdk = "Microsoft.NET.Sdk",
         string frameworks = "<TargetFramework>net10.0</TargetFramework>"
     ) => $"<Project Sdk=\"{sdk}\">\n<PropertyGroup>{frameworks}<OutputType>Exe</OutputType></PropertyGroup>\n{body}\n</Project>";
 
-    /// <summary>A healthy project, and one beside it for a test to make sick.</summary>
-    private static Repository Beside(string project, string folder = "Sick") =>
+    /// <summary>Creates a healthy project and a second project for the test to break.</summary>
+    private static Repository CreateWithHealthyProject(string project, string folder = "Sick") =>
         new Repository()
-            .With("Healthy/Healthy.csproj", Project())
-            .With("Healthy/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
-            .With("Healthy/Payments.cs", Client(Healthy))
-            .With($"{folder}/Sick.csproj", project)
-            .With($"{folder}/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
-            .With($"{folder}/Payments.cs", Client(Sick));
+            .AddFile("Healthy/Healthy.csproj", CreateProject())
+            .AddFile("Healthy/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
+            .AddFile("Healthy/Payments.cs", CreateClient(Healthy))
+            .AddFile($"{folder}/Sick.csproj", project)
+            .AddFile($"{folder}/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
+            .AddFile($"{folder}/Payments.cs", CreateClient(Sick));
 
-    private static string[] HostsOf(CodeModel model, string project) =>
+    private static string[] GetHosts(CodeModel model, string project) =>
         [
             .. model
                 .Projects.Where(p => p.AssemblyName == project)
@@ -52,31 +52,31 @@ public sealed class SicknessTests
                 .Distinct(),
         ];
 
-    private static void HasFactsOf(CodeModel model, params string[] sick)
+    private static void AssertHasFacts(CodeModel model, params string[] sick)
     {
-        Assert.Equal([Healthy], HostsOf(model, "Healthy"));
-        Assert.Equal(sick, HostsOf(model, "Sick"));
+        Assert.Equal([Healthy], GetHosts(model, "Healthy"));
+        Assert.Equal(sick, GetHosts(model, "Sick"));
         Assert.DoesNotContain(model.Gaps, g => g.At.Path.StartsWith("Healthy/", StringComparison.Ordinal));
     }
 
-    private static Gap GapAt(CodeModel model, string place, string reason) =>
+    private static Gap GetGapAt(CodeModel model, string place, string reason) =>
         Assert.Single(model.Gaps, g => g.At.ToString() == place && g.Reason.Contains(reason, StringComparison.Ordinal));
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_package_that_was_never_restored_is_named(bool isExact)
+    public async Task A_package_that_was_never_restored_is_reported(bool isExact)
     {
-        using var repository = Beside(
-            Project("""<ItemGroup><PackageReference Include="Acme.Gone" Version="1.0.0" /></ItemGroup>""")
+        using var repository = CreateWithHealthyProject(
+            CreateProject("""<ItemGroup><PackageReference Include="Acme.Gone" Version="1.0.0" /></ItemGroup>""")
         );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, Sick);
+        AssertHasFacts(model, Sick);
         Assert.Equal(
             GapKind.Unread,
-            GapAt(
+            GetGapAt(
                 model,
                 "Sick/Sick.csproj:1",
                 "Packages not found, so calls into them can only be matched by name: Acme.Gone."
@@ -88,14 +88,14 @@ public sealed class SicknessTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_project_SDK_that_is_not_there_is_named(bool isExact)
+    public async Task A_missing_project_SDK_is_reported(bool isExact)
     {
-        using var repository = Beside(Project(sdk: "Acme.Build.Sdk/1.2.3"));
+        using var repository = CreateWithHealthyProject(CreateProject(sdk: "Acme.Build.Sdk/1.2.3"));
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, Sick);
-        Assert.Equal(GapKind.Unread, GapAt(model, "Sick/Sick.csproj:1", "SDK 'Acme.Build.Sdk' is not a .NET SDK").Kind);
+        AssertHasFacts(model, Sick);
+        Assert.Equal(GapKind.Unread, GetGapAt(model, "Sick/Sick.csproj:1", "SDK 'Acme.Build.Sdk' is not a .NET SDK").Kind);
         Assert.Equal(
             isExact,
             model.Gaps.Any(g =>
@@ -111,34 +111,34 @@ public sealed class SicknessTests
     [InlineData("microsoft.net.sdk.web")]
     [InlineData("Microsoft.NET.Sdk;Aspire.AppHost.Sdk/9.1.0")]
     [InlineData("MSTest.Sdk/3.8.0")]
-    public async Task SDKs_that_are_known_are_no_gap(string sdk)
+    public async Task Known_SDKs_are_not_a_gap(string sdk)
     {
-        using var repository = Beside(Project(sdk: sdk));
+        using var repository = CreateWithHealthyProject(CreateProject(sdk: sdk));
         Assert.DoesNotContain((await repository.ReadAsync()).Gaps, g => g.Reason.Contains("SDK", StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task A_global_json_that_asks_for_a_newer_SDK_does_not_stop_the_reading_from_source()
+    public async Task A_global_json_that_requires_a_newer_SDK_does_not_prevent_reading_from_source()
     {
-        using var repository = Beside(Project())
-            .With("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
+        using var repository = CreateWithHealthyProject(CreateProject())
+            .AddFile("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
 
         var model = await repository.ReadAsync();
 
-        HasFactsOf(model, Sick);
+        AssertHasFacts(model, Sick);
         Assert.Empty(model.Gaps);
     }
 
     [Fact]
-    public async Task With_an_SDK_that_is_not_installed_an_exact_reading_says_so_once_and_reads_from_source()
+    public async Task An_exact_scan_reports_a_missing_SDK_once_and_reads_from_source()
     {
-        using var repository = Beside(Project())
-            .With("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
+        using var repository = CreateWithHealthyProject(CreateProject())
+            .AddFile("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
 
         var model = await repository.ReadAsync(isExact: true);
 
-        Assert.Equal([Healthy], HostsOf(model, "Healthy"));
-        Assert.Equal([Sick], HostsOf(model, "Sick"));
+        Assert.Equal([Healthy], GetHosts(model, "Healthy"));
+        Assert.Equal([Sick], GetHosts(model, "Sick"));
         Assert.All(model.Projects, p => Assert.Equal("source", p.Load.Loader));
         var gap = Assert.Single(model.Gaps);
         Assert.Equal(("global.json", GapKind.Error), (gap.At.Path, gap.Kind));
@@ -155,18 +155,18 @@ public sealed class SicknessTests
         """<ItemGroup Condition="'a' === 'b'"><Compile Include="x.cs" /></ItemGroup>""",
         "Condition of 'Compile' cannot be evaluated"
     )]
-    public async Task A_project_that_the_build_refuses_is_read_as_far_as_it_is_understood(string body, string reason)
+    public async Task A_project_that_MSBuild_rejects_is_read_as_far_as_possible(string body, string reason)
     {
-        using var repository = Beside(Project(body));
+        using var repository = CreateWithHealthyProject(CreateProject(body));
 
         var source = await repository.ReadAsync();
         var exact = await repository.ReadAsync(isExact: true);
 
-        HasFactsOf(source, Sick);
-        GapAt(source, "Sick/Sick.csproj:3", reason);
-        HasFactsOf(exact, Sick);
-        GapAt(exact, "Sick/Sick.csproj:3", reason);
-        Assert.True(GapAt(exact, "Sick/Sick.csproj:1", "--exact: the SDK cannot evaluate the project (MSB").IsError);
+        AssertHasFacts(source, Sick);
+        GetGapAt(source, "Sick/Sick.csproj:3", reason);
+        AssertHasFacts(exact, Sick);
+        GetGapAt(exact, "Sick/Sick.csproj:3", reason);
+        Assert.True(GetGapAt(exact, "Sick/Sick.csproj:1", "--exact: the SDK cannot evaluate the project (MSB").IsError);
         Assert.Equal(["exact", "source"], exact.Projects.Select(p => p.Load.Loader));
     }
 
@@ -193,13 +193,13 @@ public sealed class SicknessTests
             EndGlobal
             """
     )]
-    public async Task What_a_solution_lists_and_cannot_be_read_is_named_in_every_format(string name, string text)
+    public async Task An_unreadable_project_is_reported_for_every_solution_format(string name, string text)
     {
-        using var repository = Beside(Project())
-            .With(name, text)
-            .With("V/V.vbproj", Project())
-            .With("F/F.fsproj", Project())
-            .With(
+        using var repository = CreateWithHealthyProject(CreateProject())
+            .AddFile(name, text)
+            .AddFile("V/V.vbproj", CreateProject())
+            .AddFile("F/F.fsproj", CreateProject())
+            .AddFile(
                 "Shop.slnf",
                 $$"""{ "solution": { "path": "{{name}}", "projects": [ "Healthy\\Healthy.csproj", "V\\V.vbproj" ] } }"""
             );
@@ -207,21 +207,23 @@ public sealed class SicknessTests
         var whole = await repository.ReadAsync(target: name);
         var part = await repository.ReadAsync(target: "Shop.slnf");
 
-        HasFactsOf(whole, Sick);
-        GapAt(whole, "V/V.vbproj:1", "Visual Basic project; not read.");
-        GapAt(whole, "F/F.fsproj:1", "F# project; not read.");
-        Assert.True(GapAt(whole, name + ":1", "Project 'Gone/Gone.csproj' does not exist.").IsError);
+        AssertHasFacts(whole, Sick);
+        GetGapAt(whole, "V/V.vbproj:1", "Visual Basic project; not read.");
+        GetGapAt(whole, "F/F.fsproj:1", "F# project; not read.");
+        Assert.True(GetGapAt(whole, name + ":1", "Project 'Gone/Gone.csproj' does not exist.").IsError);
         Assert.Equal(["Healthy"], part.Projects.Select(p => p.AssemblyName));
-        GapAt(part, "V/V.vbproj:1", "Visual Basic project; not read.");
+        GetGapAt(part, "V/V.vbproj:1", "Visual Basic project; not read.");
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task References_in_a_circle_are_cut_and_all_projects_are_read(bool isExact)
+    public async Task Circular_references_are_broken_and_all_projects_are_read(bool isExact)
     {
-        using var repository = Beside(Project("""<ItemGroup><ProjectReference Include="../Other/Other.csproj" /></ItemGroup>"""))
-            .With(
+        using var repository = CreateWithHealthyProject(
+                CreateProject("""<ItemGroup><ProjectReference Include="../Other/Other.csproj" /></ItemGroup>""")
+            )
+            .AddFile(
                 "Other/Other.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
@@ -230,15 +232,15 @@ public sealed class SicknessTests
                 </Project>
                 """
             )
-            .With(
+            .AddFile(
                 "Other/Other.cs",
-                Client("api.sendgrid.com").Replace("class Payments", "class Other", StringComparison.Ordinal)
+                CreateClient("api.sendgrid.com").Replace("class Payments", "class Other", StringComparison.Ordinal)
             );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, Sick);
-        Assert.Equal(["api.sendgrid.com"], HostsOf(model, "Other"));
+        AssertHasFacts(model, Sick);
+        Assert.Equal(["api.sendgrid.com"], GetHosts(model, "Other"));
         Assert.True(
             Assert.Single(model.Gaps, g => g.Reason.EndsWith("is circular and is ignored.", StringComparison.Ordinal)).IsError
         );
@@ -247,7 +249,7 @@ public sealed class SicknessTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_generated_file_of_a_megabyte_is_compiled_and_holds_no_fact(bool isExact)
+    public async Task A_generated_file_of_a_megabyte_is_compiled_and_yields_no_facts(bool isExact)
     {
         var body = string.Concat(
             Enumerable
@@ -256,14 +258,14 @@ public sealed class SicknessTests
                     $"    public static readonly string Name{i:00000} = \"a text that a tool has written, number {i:00000}\";\n"
                 )
         );
-        using var repository = Beside(Project())
-            .With("Sick/Names.g.cs", "public static class Names\n{\n" + body + "}\n")
-            .With("Sick/Program.cs", "System.Console.WriteLine(Payments.GetAsync() + Names.Name11999);");
+        using var repository = CreateWithHealthyProject(CreateProject())
+            .AddFile("Sick/Names.g.cs", "public static class Names\n{\n" + body + "}\n")
+            .AddFile("Sick/Program.cs", "System.Console.WriteLine(Payments.GetAsync() + Names.Name11999);");
         Assert.True(new FileInfo(repository["Sick/Names.g.cs"]).Length > 1024 * 1024);
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, Sick);
+        AssertHasFacts(model, Sick);
         Assert.Empty(model.Gaps);
         Assert.NotNull(repository.Compile("Sick/Sick.csproj").GetTypeByMetadataName("Names"));
     }
@@ -271,17 +273,17 @@ public sealed class SicknessTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_source_that_cannot_be_read_is_named(bool isExact)
+    public async Task An_unreadable_source_file_is_reported(bool isExact)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
-        using var repository = Beside(Project());
+        using var repository = CreateWithHealthyProject(CreateProject());
         File.CreateSymbolicLink(repository["Sick/Circle.cs"], repository["Sick/Circle.cs"]);
         File.CreateSymbolicLink(repository["Sick/Away.cs"], Path.Combine(repository.Outside, "Away.cs"));
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, Sick);
-        Assert.True(GapAt(model, "Sick/Circle.cs:1", "File cannot be read").IsError);
+        AssertHasFacts(model, Sick);
+        Assert.True(GetGapAt(model, "Sick/Circle.cs:1", "File cannot be read").IsError);
         Assert.Contains(model.Gaps, g =>
             g.At.Path is "Sick/Away.cs" or "Sick/Sick.csproj" && g.Reason.Contains("Away.cs", StringComparison.Ordinal)
             || g.Reason.Contains("outside the scanned root", StringComparison.Ordinal)
@@ -289,10 +291,10 @@ public sealed class SicknessTests
     }
 
     [Fact]
-    public async Task A_source_without_the_right_to_read_it_is_named()
+    public async Task A_source_file_without_read_permission_is_reported()
     {
         Assert.SkipWhen(Environment.IsPrivilegedProcess, "Whoever may read everything is refused nothing.");
-        using var repository = Beside(Project()).With("Sick/Secret.cs", "class Secret;");
+        using var repository = CreateWithHealthyProject(CreateProject()).AddFile("Sick/Secret.cs", "class Secret;");
         if (OperatingSystem.IsWindows())
         {
             Assert.Skip("Rights are set in another way there.");
@@ -303,33 +305,36 @@ public sealed class SicknessTests
 
         var model = await repository.ReadAsync();
 
-        HasFactsOf(model, Sick);
-        Assert.True(GapAt(model, "Sick/Secret.cs:1", "access is denied").IsError);
+        AssertHasFacts(model, Sick);
+        Assert.True(GetGapAt(model, "Sick/Secret.cs:1", "access is denied").IsError);
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_file_that_several_projects_compile_is_named_once_and_each_of_them_needs_what_it_asks(bool isExact)
+    public async Task A_file_shared_by_several_projects_is_reported_once_and_each_project_gets_its_dependencies(bool isExact)
     {
-        using var repository = Beside(
-                Project("""<ItemGroup><Compile Include="../Shared/*.cs" /></ItemGroup>""", "Microsoft.NET.Sdk.Web")
+        using var repository = CreateWithHealthyProject(
+                CreateProject("""<ItemGroup><Compile Include="../Shared/*.cs" /></ItemGroup>""", "Microsoft.NET.Sdk.Web")
             )
-            .With(
+            .AddFile(
                 "Other/Other.csproj",
-                Project(
+                CreateProject(
                     """<ItemGroup><Compile Include="../Shared/Mail.cs" Link="Mail.cs" /></ItemGroup>""",
                     "Microsoft.NET.Sdk.Web"
                 )
             )
-            .With("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
-            .With("Sick/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
-            .With("Shared/Mail.cs", Client("api.sendgrid.com").Replace("class Payments", "class Mail", StringComparison.Ordinal));
+            .AddFile("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
+            .AddFile("Sick/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
+            .AddFile(
+                "Shared/Mail.cs",
+                CreateClient("api.sendgrid.com").Replace("class Payments", "class Mail", StringComparison.Ordinal)
+            );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, "api.sendgrid.com", Sick);
-        Assert.Equal(["api.sendgrid.com"], HostsOf(model, "Other"));
+        AssertHasFacts(model, "api.sendgrid.com", Sick);
+        Assert.Equal(["api.sendgrid.com"], GetHosts(model, "Other"));
         var finding = Assert.Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Shared/Mail.cs");
         Assert.Equal(("code:Other", "code:Other code:Sick"), (finding.ProjectId, finding.Properties["projects"]));
         Assert.False(
@@ -346,28 +351,31 @@ public sealed class SicknessTests
     public async Task A_shared_project_belongs_to_every_project_that_imports_it(bool isExact)
     {
         const string import = """<Import Project="..\Shared\Shared.projitems" Label="Shared" />""";
-        using var repository = Beside(Project(import, "Microsoft.NET.Sdk.Web"))
-            .With("Other/Other.csproj", Project(import, "Microsoft.NET.Sdk.Web"))
-            .With("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
-            .With("Sick/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
-            .With(
+        using var repository = CreateWithHealthyProject(CreateProject(import, "Microsoft.NET.Sdk.Web"))
+            .AddFile("Other/Other.csproj", CreateProject(import, "Microsoft.NET.Sdk.Web"))
+            .AddFile("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
+            .AddFile("Sick/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
+            .AddFile(
                 "Shared/Shared.shproj",
                 """<Project ToolsVersion="14.0"><Import Project="Shared.projitems" Label="Shared" /></Project>"""
             )
-            .With(
+            .AddFile(
                 "Shared/Shared.projitems",
                 """<Project><ItemGroup><Compile Include="$(MSBuildThisFileDirectory)Mail.cs" /></ItemGroup></Project>"""
             )
-            .With("Shared/Mail.cs", Client("api.sendgrid.com").Replace("class Payments", "class Mail", StringComparison.Ordinal))
-            .With(
+            .AddFile(
+                "Shared/Mail.cs",
+                CreateClient("api.sendgrid.com").Replace("class Payments", "class Mail", StringComparison.Ordinal)
+            )
+            .AddFile(
                 "Shop.slnx",
                 """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Sick/Sick.csproj" /><Project Path="Other/Other.csproj" /><Project Path="Shared/Shared.shproj" /></Solution>"""
             );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, "api.sendgrid.com", Sick);
-        Assert.Equal(["api.sendgrid.com"], HostsOf(model, "Other"));
+        AssertHasFacts(model, "api.sendgrid.com", Sick);
+        Assert.Equal(["api.sendgrid.com"], GetHosts(model, "Other"));
         Assert.Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Shared/Mail.cs");
         Assert.Empty(model.Gaps);
     }
@@ -375,16 +383,16 @@ public sealed class SicknessTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_project_for_several_frameworks_is_read_once_and_code_for_the_others_alone_is_noted(bool isExact)
+    public async Task A_multi_target_project_is_read_once_and_code_for_other_frameworks_is_reported(bool isExact)
     {
-        using var repository = Beside(
-                Project(
+        using var repository = CreateWithHealthyProject(
+                CreateProject(
                     """<ItemGroup Condition="'$(TargetFramework)' == 'netstandard2.0'"><Compile Include="../Extra/*.cs" /></ItemGroup>""",
                     frameworks: "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"
                 )
             )
-            .With("Extra/Extra.cs", "class Extra;")
-            .With(
+            .AddFile("Extra/Extra.cs", "class Extra;")
+            .AddFile(
                 "Sick/Old.cs",
                 """
                 public class Old
@@ -404,7 +412,7 @@ public sealed class SicknessTests
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        HasFactsOf(model, Sick);
+        AssertHasFacts(model, Sick);
         Assert.Equal(
             [
                 "Sick/Sick.csproj:1 Analyzed for net10.0; code only for netstandard2.0 is not read: Sick/Old.cs:7.",
@@ -416,28 +424,28 @@ public sealed class SicknessTests
     }
 
     [Fact]
-    public async Task All_of_it_in_one_repository_leaves_the_healthy_project_as_it_is()
+    public async Task All_defects_in_one_repository_do_not_affect_the_healthy_project()
     {
-        using var repository = Beside(
-                Project(
+        using var repository = CreateWithHealthyProject(
+                CreateProject(
                     """<Import Project="gone.props" /><ItemGroup><PackageReference Include="Acme.Gone" Version="1.0.0" /><ProjectReference Include="../Other/Other.csproj" /></ItemGroup>""",
                     "Acme.Build.Sdk/1.0"
                 )
             )
-            .With(
+            .AddFile(
                 "Other/Other.csproj",
-                Project(
+                CreateProject(
                     """<ItemGroup><ProjectReference Include="../Sick/Sick.csproj" /></ItemGroup>""",
                     frameworks: "<TargetFrameworks>net48;net10.0</TargetFrameworks>"
                 )
             )
-            .With("Broken/Broken.csproj", "<Project><PropertyGroup>")
-            .With("Sick/Bad.cs", "class Bad {{{")
-            .With("global.json", """{ "sdk": { "version": "99.0.100" } }""")
-            .With("V/V.vbproj", Project())
-            .With("F/F.fsproj", Project())
-            .With("Shop.slnx", "<Solution><Project Path=\"Healthy/Healthy.csproj\" /></Solution>")
-            .With("Broken.sln", "no solution");
+            .AddFile("Broken/Broken.csproj", "<Project><PropertyGroup>")
+            .AddFile("Sick/Bad.cs", "class Bad {{{")
+            .AddFile("global.json", """{ "sdk": { "version": "99.0.100" } }""")
+            .AddFile("V/V.vbproj", CreateProject())
+            .AddFile("F/F.fsproj", CreateProject())
+            .AddFile("Shop.slnx", "<Solution><Project Path=\"Healthy/Healthy.csproj\" /></Solution>")
+            .AddFile("Broken.sln", "no solution");
         await File.WriteAllBytesAsync(
             repository["Sick/Binary.cs"],
             [0, 1, 2, 0, 0, 0, 0, 255, 0],
@@ -446,7 +454,7 @@ public sealed class SicknessTests
 
         var model = await repository.ReadAsync();
 
-        HasFactsOf(model, Sick);
+        AssertHasFacts(model, Sick);
         Assert.Equal(
             [
                 "Broken.sln",

@@ -3,17 +3,17 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>What a program calls through the library of a vendor is a dependency, also where the library is not at hand.</summary>
+/// <summary>Tests that a call through a vendor's library is a dependency, even if the library is not available.</summary>
 public sealed class VendorTests
 {
     private static async Task<CodeModel> Read(string program)
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Shop.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
-            .With("Program.cs", program);
+            .AddFile("Program.cs", program);
         return await repository.ReadAsync();
     }
 
@@ -50,11 +50,11 @@ public sealed class VendorTests
         "var bot = new TelegramBotClient(\"token\"); await bot.SendMessage(1, \"Hello\");",
         "Telegram api.telegram.org Both"
     )]
-    public async Task A_call_of_a_vendor_is_told_by_its_names(string import, string statements, string expected)
+    public async Task A_vendor_call_is_matched_by_name(string import, string statements, string expected)
     {
         var dependency = Assert.Single((await Read($"{import}\n{statements}")).Projects[0].Dependencies);
         Assert.Equal(expected, $"{dependency.Name} {Assert.Single(dependency.Address.Endpoints).Host} {dependency.Access}");
-        Assert.Equal(("Inferred", Strength.Hard), (dependency.Evidence[0].How.ToString(), dependency.Strength));
+        Assert.Equal(("Inferred", DependencyStrength.Hard), (dependency.Evidence[0].How.ToString(), dependency.Strength));
     }
 
     [Theory]
@@ -66,7 +66,7 @@ public sealed class VendorTests
     [InlineData("using Stripe;", "var options = new ChargeCreateOptions(); options.Get(\"x\");")]
     [InlineData("using Stripe;", "var client = new StripeClient(\"sk\");")]
     [InlineData("using Shop;", "new PaymentIntentService().CreateAsync(null);")]
-    public async Task Nothing_else_is(string import, string statements) =>
+    public async Task Other_calls_are_not_matched_as_vendor_calls(string import, string statements) =>
         Assert.Empty((await Read($"{import}\n{statements}")).Projects[0].Dependencies);
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class VendorTests
     }
 
     [Fact]
-    public async Task What_is_caught_and_answered_by_a_second_vendor_is_no_need_alone()
+    public async Task A_vendor_with_a_fallback_to_a_second_vendor_is_not_required_alone()
     {
         var dependencies = (
             await Read(
@@ -105,7 +105,7 @@ public sealed class VendorTests
         ).Projects[0].Dependencies;
         var first = Assert.Single(dependencies, d => d.Name == "SendGrid");
         var second = Assert.Single(dependencies, d => d.Name != "SendGrid");
-        Assert.Equal((Strength.Soft, Strength.Hard), (first.Strength, second.Strength));
+        Assert.Equal((DependencyStrength.Soft, DependencyStrength.Hard), (first.Strength, second.Strength));
         Assert.Equal([first.Id], second.AlternativeTo);
     }
 }

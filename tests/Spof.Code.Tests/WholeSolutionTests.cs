@@ -3,34 +3,34 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>Facts whose parts stand in several projects of one scan.</summary>
+/// <summary>Tests facts that span several projects of one scan.</summary>
 public sealed class WholeSolutionTests
 {
     private const string Properties =
         "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
 
-    private static string Reference(string[] to) =>
+    private static string FormatReferences(string[] to) =>
         $"<ItemGroup>{string.Concat(to.Select(t => $"<ProjectReference Include=\"../{t}/{t}.csproj\" />"))}</ItemGroup>";
 
-    private static string Web(params string[] to) =>
-        $"<Project Sdk=\"Microsoft.NET.Sdk.Web\">{Properties}{Reference(to)}</Project>";
+    private static string CreateWebProject(params string[] to) =>
+        $"<Project Sdk=\"Microsoft.NET.Sdk.Web\">{Properties}{FormatReferences(to)}</Project>";
 
-    private static string Library(params string[] to) =>
+    private static string CreateLibraryProject(params string[] to) =>
         $"""
-            <Project Sdk="Microsoft.NET.Sdk">{Properties}{Reference(
+            <Project Sdk="Microsoft.NET.Sdk">{Properties}{FormatReferences(
                 to
             )}<ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" />
             <PackageReference Include="Microsoft.Extensions.Http.Resilience" Version="9.0.0" /><PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="9.0.0" /><PackageReference Include="Polly" Version="8.0.0" />
             </ItemGroup><ItemGroup><Using Include="Microsoft.Extensions.DependencyInjection" /><Using Include="Microsoft.Extensions.Configuration" /><Using Include="Microsoft.Extensions.Hosting" /></ItemGroup></Project>
             """;
 
-    private static Repository Solution(string program, string library, string more = "") =>
+    private static Repository CreateSolution(string program, string library, string more = "") =>
         new Repository()
-            .With("Shop/Shop.csproj", Web("Platform"))
-            .With("Shop/Program.cs", program)
-            .With("Shop/More.cs", more)
-            .With("Platform/Platform.csproj", Library())
-            .With("Platform/Platform.cs", library);
+            .AddFile("Shop/Shop.csproj", CreateWebProject("Platform"))
+            .AddFile("Shop/Program.cs", program)
+            .AddFile("Shop/More.cs", more)
+            .AddFile("Platform/Platform.csproj", CreateLibraryProject())
+            .AddFile("Platform/Platform.cs", library);
 
     private static async Task<CodeProject> Read(Repository repository, string project = "code:Shop")
     {
@@ -42,7 +42,7 @@ public sealed class WholeSolutionTests
         }
     }
 
-    private static string Show(CodeDependency dependency) =>
+    private static string FormatDependency(CodeDependency dependency) =>
         $"{dependency.Id} {dependency.Address.Key ?? dependency.Address.Endpoints.FirstOrDefault()?.Host} {dependency.Strength}";
 
     private const string CatalogUser = """
@@ -61,7 +61,7 @@ public sealed class WholeSolutionTests
     public async Task The_body_of_the_service_defaults_decides_whether_clients_are_resilient(string body, bool isResilient)
     {
         var shop = await Read(
-            Solution(
+            CreateSolution(
                 """
                 var builder = WebApplication.CreateBuilder(args);
                 builder.AddServiceDefaults();
@@ -93,7 +93,7 @@ public sealed class WholeSolutionTests
     public async Task Service_defaults_of_another_project_that_the_program_does_not_call_do_nothing()
     {
         var shop = await Read(
-            Solution(
+            CreateSolution(
                 """
                 var builder = WebApplication.CreateBuilder(args);
                 builder.Services.AddHttpClient<Catalog>(c => c.BaseAddress = new Uri("https://api.stripe.com"));
@@ -112,16 +112,16 @@ public sealed class WholeSolutionTests
         Assert.False(Assert.Single(shop.Dependencies).Resilience.HasRetry);
     }
 
-    private static Repository TwoShops(string library, string first, string second) =>
+    private static Repository CreateTwoShops(string library, string first, string second) =>
         new Repository()
-            .With("Shop/Shop.csproj", Web("Platform"))
-            .With("Shop/Program.cs", first)
-            .With("Billing/Billing.csproj", Web("Platform"))
-            .With("Billing/Program.cs", second)
-            .With("Platform/Platform.csproj", Library())
-            .With("Platform/Platform.cs", library);
+            .AddFile("Shop/Shop.csproj", CreateWebProject("Platform"))
+            .AddFile("Shop/Program.cs", first)
+            .AddFile("Billing/Billing.csproj", CreateWebProject("Platform"))
+            .AddFile("Billing/Program.cs", second)
+            .AddFile("Platform/Platform.csproj", CreateLibraryProject())
+            .AddFile("Platform/Platform.cs", library);
 
-    private static string Program(string setup, string endpoint = "") =>
+    private static string CreateProgram(string setup, string endpoint = "") =>
         $"""
             var builder = WebApplication.CreateBuilder(args);
             {setup}
@@ -130,13 +130,13 @@ public sealed class WholeSolutionTests
             app.Run();
             """;
 
-    private static async Task<string[]> Dependencies(Repository repository)
+    private static async Task<string[]> GetDependenciesAsync(Repository repository)
     {
         using (repository)
         {
             var model = await repository.ReadAsync();
             Assert.DoesNotContain(model.Gaps, g => g.Kind == GapKind.Error);
-            return [.. model.Projects.SelectMany(p => p.Dependencies).Select(Show)];
+            return [.. model.Projects.SelectMany(p => p.Dependencies).Select(FormatDependency)];
         }
     }
 
@@ -154,18 +154,18 @@ public sealed class WholeSolutionTests
         """;
 
     [Fact]
-    public async Task A_client_that_a_library_registers_belongs_to_each_program_that_asks_for_it_with_its_own_key()
+    public async Task A_client_that_a_library_registers_belongs_to_each_calling_program_with_its_own_key()
     {
         Assert.Equal(
             ["code:Billing/ICatalog Prices:Url Hard", "code:Shop/ICatalog Catalog:Url Hard"],
-            await Dependencies(
-                TwoShops(
+            await GetDependenciesAsync(
+                CreateTwoShops(
                     CatalogClient,
-                    Program(
+                    CreateProgram(
                         "builder.Services.AddCatalogClient(builder.Configuration);",
                         "app.MapGet(\"/\", (ICatalog c) => c.Get());"
                     ),
-                    Program(
+                    CreateProgram(
                         "builder.Services.AddCatalogClient(builder.Configuration, \"Prices\");",
                         "app.MapGet(\"/\", (ICatalog c) => c.Get());"
                     )
@@ -175,18 +175,18 @@ public sealed class WholeSolutionTests
     }
 
     [Fact]
-    public async Task A_program_that_does_not_call_for_the_registration_does_not_depend_on_it()
+    public async Task A_program_that_does_not_call_a_registration_does_not_depend_on_it()
     {
         Assert.Equal(
             ["code:Shop/ICatalog Catalog:Url Hard"],
-            await Dependencies(
-                TwoShops(
+            await GetDependenciesAsync(
+                CreateTwoShops(
                     CatalogClient,
-                    Program(
+                    CreateProgram(
                         "builder.Services.AddCatalogClient(builder.Configuration);",
                         "app.MapGet(\"/\", (ICatalog c) => c.Get());"
                     ),
-                    Program("")
+                    CreateProgram("")
                 )
             )
         );
@@ -197,11 +197,11 @@ public sealed class WholeSolutionTests
     [InlineData("public class Module { public void Load(IServiceCollection s, IConfiguration c) => s.AddCatalogClient(c); }")]
     public async Task A_registration_that_no_program_or_the_library_itself_calls_stays_with_the_library(string more)
     {
-        var found = await Dependencies(
-            TwoShops(
+        var found = await GetDependenciesAsync(
+            CreateTwoShops(
                 CatalogClient + more,
-                Program(more.Length > 0 ? "builder.Services.AddCatalogClient(builder.Configuration);" : ""),
-                Program("")
+                CreateProgram(more.Length > 0 ? "builder.Services.AddCatalogClient(builder.Configuration);" : ""),
+                CreateProgram("")
             )
         );
         Assert.StartsWith("code:Platform/ICatalog ", Assert.Single(found), StringComparison.Ordinal);
@@ -212,9 +212,9 @@ public sealed class WholeSolutionTests
     {
         Assert.Equal(
             ["code:Shop/Catalog Services:Catalog Hard", "code:Shop/Prices Services:Prices Hard"],
-            await Dependencies(
-                Solution(
-                    Program(
+            await GetDependenciesAsync(
+                CreateSolution(
+                    CreateProgram(
                         """
                         builder.Services.AddApi<Catalog>(builder.Configuration, "Catalog");
                         builder.Services.AddApi<Prices>(builder.Configuration, "Prices");
@@ -235,13 +235,16 @@ public sealed class WholeSolutionTests
     }
 
     [Fact]
-    public async Task A_chain_of_set_up_methods_over_three_projects_leads_to_the_program_that_starts_it()
+    public async Task A_chain_of_setup_methods_over_three_projects_leads_to_the_program_that_starts_it()
     {
         using var repository = new Repository()
-            .With("Shop/Shop.csproj", Web("Infrastructure"))
-            .With("Shop/Program.cs", Program("builder.AddInfrastructure();", "app.MapGet(\"/\", (ICatalog c) => c.Get());"))
-            .With("Infrastructure/Infrastructure.csproj", Library("Platform"))
-            .With(
+            .AddFile("Shop/Shop.csproj", CreateWebProject("Infrastructure"))
+            .AddFile(
+                "Shop/Program.cs",
+                CreateProgram("builder.AddInfrastructure();", "app.MapGet(\"/\", (ICatalog c) => c.Get());")
+            )
+            .AddFile("Infrastructure/Infrastructure.csproj", CreateLibraryProject("Platform"))
+            .AddFile(
                 "Infrastructure/Setup.cs",
                 """
                 public static class Setup
@@ -250,11 +253,11 @@ public sealed class WholeSolutionTests
                 }
                 """
             )
-            .With("Platform/Platform.csproj", Library())
-            .With("Platform/Platform.cs", CatalogClient);
+            .AddFile("Platform/Platform.csproj", CreateLibraryProject())
+            .AddFile("Platform/Platform.cs", CatalogClient);
         var model = await repository.ReadAsync();
         var dependency = Assert.Single(model.Projects.SelectMany(p => p.Dependencies));
-        Assert.Equal("code:Shop/ICatalog Apis:Prices:Url Hard", Show(dependency));
+        Assert.Equal("code:Shop/ICatalog Apis:Prices:Url Hard", FormatDependency(dependency));
         Assert.Equal(
             ["Shop/Program.cs", "Platform/Platform.cs", "Platform/Platform.cs"],
             dependency.Evidence.Select(e => e.At.Path)
@@ -264,11 +267,11 @@ public sealed class WholeSolutionTests
     [Theory]
     [InlineData("builder.AddStandardResilienceHandler(); return builder;", true)]
     [InlineData("return builder.ConfigureHttpClient(c => c.Timeout = TimeSpan.FromSeconds(3));", false)]
-    public async Task The_body_of_a_resilience_wrapper_decides(string body, bool isResilient)
+    public async Task The_body_of_a_resilience_wrapper_decides_whether_a_client_is_resilient(string body, bool isResilient)
     {
         var shop = await Read(
-            Solution(
-                Program(
+            CreateSolution(
+                CreateProgram(
                     "builder.Services.AddHttpClient<Catalog>(c => c.BaseAddress = new Uri(\"https://api.stripe.com\")).AddOurResilience();",
                     "app.MapGet(\"/\", (Catalog c) => c.Get());"
                 ),
@@ -291,34 +294,36 @@ public sealed class WholeSolutionTests
         """;
 
     [Fact]
-    public async Task A_connection_that_a_library_makes_belongs_to_each_caller_with_its_own_name()
+    public async Task A_connection_that_a_library_creates_belongs_to_each_caller_with_its_own_name()
     {
         const string Contexts =
             " class Orders(DbContextOptions o) : DbContext(o); class Invoices(DbContextOptions o) : DbContext(o);";
         var first =
             "using Microsoft.EntityFrameworkCore; "
-            + Program("builder.Services.AddOurPostgres<Orders>(builder.Configuration, \"Orders\");")
+            + CreateProgram("builder.Services.AddOurPostgres<Orders>(builder.Configuration, \"Orders\");")
             + Contexts;
         var second =
             "using Microsoft.EntityFrameworkCore; "
-            + Program("builder.Services.AddDbContext<Invoices>(o => o.UseOurs(builder.Configuration, \"Billing\"));")
+            + CreateProgram("builder.Services.AddDbContext<Invoices>(o => o.UseOurs(builder.Configuration, \"Billing\"));")
             + Contexts;
         Assert.Equal(
             ["code:Billing/Invoices ConnectionStrings:Billing Unknown", "code:Shop/Orders ConnectionStrings:Orders Unknown"],
-            await Dependencies(TwoShops(Postgres, first, second))
+            await GetDependenciesAsync(CreateTwoShops(Postgres, first, second))
         );
     }
 
-    private static Repository Options(string configure, string more = "") =>
+    private static Repository CreateOptionsSolution(string configure, string more = "") =>
         new Repository()
-            .With("Shop/Shop.csproj", Web("Clients"))
-            .With(
+            .AddFile("Shop/Shop.csproj", CreateWebProject("Clients"))
+            .AddFile(
                 "Shop/Program.cs",
-                Program(configure + " builder.Services.AddHttpClient<Catalog>();", "app.MapGet(\"/\", (Catalog c) => c.Get());")
-                    + more
+                CreateProgram(
+                    configure + " builder.Services.AddHttpClient<Catalog>();",
+                    "app.MapGet(\"/\", (Catalog c) => c.Get());"
+                ) + more
             )
-            .With("Clients/Clients.csproj", Library("Contracts"))
-            .With(
+            .AddFile("Clients/Clients.csproj", CreateLibraryProject("Contracts"))
+            .AddFile(
                 "Clients/Catalog.cs",
                 """
                 using Microsoft.Extensions.Options;
@@ -330,8 +335,8 @@ public sealed class WholeSolutionTests
                 }
                 """
             )
-            .With("Contracts/Contracts.csproj", Library())
-            .With(
+            .AddFile("Contracts/Contracts.csproj", CreateLibraryProject())
+            .AddFile(
                 "Contracts/CatalogOptions.cs",
                 """public class CatalogOptions { public const string Path = "Services:Catalog"; public string Url { get; set; } = ""; }"""
             );
@@ -343,10 +348,10 @@ public sealed class WholeSolutionTests
     )]
     [InlineData("builder.Services.AddOptions<CatalogOptions>().BindConfiguration(\"Catalog\");", "Catalog:Url")]
     [InlineData("", null)]
-    public async Task An_options_class_of_one_project_bound_in_a_second_and_used_in_a_third(string configure, string? key)
+    public async Task An_options_class_is_followed_when_declared_bound_and_used_in_three_projects(string configure, string? key)
     {
-        var dependency = Assert.Single((await Read(Options(configure))).Dependencies);
-        Assert.Equal((key, Strength.Hard), (dependency.Address.Key, dependency.Strength));
+        var dependency = Assert.Single((await Read(CreateOptionsSolution(configure))).Dependencies);
+        Assert.Equal((key, DependencyStrength.Hard), (dependency.Address.Key, dependency.Strength));
     }
 
     [Fact]
@@ -361,14 +366,14 @@ public sealed class WholeSolutionTests
             """;
         foreach (var (section, key) in new[] { ("Catalog", "Catalog:Url"), ("Other", null) })
         {
-            using var repository = Options(
+            using var repository = CreateOptionsSolution(
                     "builder.Services.Configure<CatalogOptions>(builder.Configuration.GetSection(\"Catalog\"));"
                 )
-                .With("Clients/Rates.cs", Ad)
-                .With("Billing/Billing.csproj", Web("Clients"))
-                .With(
+                .AddFile("Clients/Rates.cs", Ad)
+                .AddFile("Billing/Billing.csproj", CreateWebProject("Clients"))
+                .AddFile(
                     "Billing/Program.cs",
-                    Program($"builder.Services.Configure<CatalogOptions>(builder.Configuration.GetSection(\"{section}\"));")
+                    CreateProgram($"builder.Services.Configure<CatalogOptions>(builder.Configuration.GetSection(\"{section}\"));")
                 );
             var model = await repository.ReadAsync();
             var clients = Assert.Single(model.Projects, p => p.Id == "code:Clients");
@@ -384,11 +389,11 @@ public sealed class WholeSolutionTests
     [InlineData("Keys.Open", "Services:Catalog")]
     [InlineData("Keys.Chosen(true)", "A")]
     [InlineData("Console.ReadLine()", null)]
-    public async Task Keys_that_another_project_holds(string key, string? expected)
+    public async Task Configuration_keys_declared_in_another_project_are_resolved(string key, string? expected)
     {
         var shop = await Read(
-            Solution(
-                Program(
+            CreateSolution(
+                CreateProgram(
                     $"builder.Services.AddHttpClient<Catalog>(c => c.BaseAddress = new Uri(builder.Configuration[{key}]!));",
                     "app.MapGet(\"/\", (Catalog c) => c.Get());"
                 ),
@@ -415,9 +420,9 @@ public sealed class WholeSolutionTests
         public class Adyen(HttpClient http) : IPaymentProvider { public async Task Charge() => (await http.PostAsync("v1", null)).EnsureSuccessStatusCode(); }
         """;
 
-    private static Repository Payments(string checkout) =>
-        Solution(
-            Program(
+    private static Repository CreatePaymentSolution(string checkout) =>
+        CreateSolution(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<Stripe>(c => c.BaseAddress = new Uri("https://api.stripe.com"));
                 builder.Services.AddHttpClient<Adyen>(c => c.BaseAddress = new Uri("https://api.adyen.com"));
@@ -430,19 +435,23 @@ public sealed class WholeSolutionTests
     [Theory]
     [InlineData(
         "class Checkout(Stripe a, Adyen b) { public async Task Pay() { try { await a.Charge(); } catch { await b.Charge(); } } }",
-        Strength.Soft,
+        DependencyStrength.Soft,
         "code:Shop/Stripe"
     )]
     [InlineData(
         "class Checkout(Stripe a, Adyen b) { public async Task Pay() { await a.Charge(); await b.Charge(); } }",
-        Strength.Hard,
+        DependencyStrength.Hard,
         ""
     )]
-    public async Task A_failover_in_another_project_than_its_clients(string checkout, Strength first, string alternative)
+    public async Task A_failover_is_found_in_a_different_project_than_its_clients(
+        string checkout,
+        DependencyStrength first,
+        string alternative
+    )
     {
-        var shop = await Read(Payments(checkout));
+        var shop = await Read(CreatePaymentSolution(checkout));
         Assert.Equal(
-            [("code:Shop/Adyen", Strength.Hard, alternative), ("code:Shop/Stripe", first, "")],
+            [("code:Shop/Adyen", DependencyStrength.Hard, alternative), ("code:Shop/Stripe", first, "")],
             shop.Dependencies.Select(d => (d.Id, d.Strength, string.Join(',', d.AlternativeTo)))
         );
     }
@@ -450,7 +459,7 @@ public sealed class WholeSolutionTests
     [Theory]
     [InlineData("try { await first.Charge(); } catch { await second.Charge(); }", true)]
     [InlineData("await first.Charge(); await second.Charge();", false)]
-    public async Task A_failover_over_the_interface_of_clients_that_a_library_makes_itself(string body, bool isFailover)
+    public async Task A_failover_is_found_through_the_interface_of_clients_that_a_library_creates(string body, bool isFailover)
     {
         const string Library = """
             public interface IPaymentProvider { Task Charge(); }
@@ -466,8 +475,8 @@ public sealed class WholeSolutionTests
             }
             """;
         var platform = await Read(
-            Solution(
-                Program(""),
+            CreateSolution(
+                CreateProgram(""),
                 Library,
                 $"class Checkout(IPaymentProvider first, IPaymentProvider second) {{ public async Task Pay() {{ {body} }} }}"
             ),
@@ -495,10 +504,13 @@ public sealed class WholeSolutionTests
     [InlineData("InPipeline", false)]
     [InlineData("OrDefault", false)]
     [InlineData("Timed", true)]
-    public async Task A_helper_of_another_project_that_runs_the_call(string method, bool isReported)
+    public async Task A_helper_in_another_project_that_runs_the_call_decides_whether_it_is_reported(
+        string method,
+        bool isReported
+    )
     {
-        using var repository = Solution(
-            Program(
+        using var repository = CreateSolution(
+            CreateProgram(
                 "builder.Services.AddSingleton<Resilient>(); builder.Services.AddHttpClient<Rates>(c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));",
                 "app.MapGet(\"/\", (Rates r) => r.Get());"
             ),
@@ -510,12 +522,15 @@ public sealed class WholeSolutionTests
     }
 
     [Fact]
-    public async Task A_finding_on_a_registration_in_a_library_stands_where_the_program_asks_for_it()
+    public async Task A_finding_on_a_library_registration_is_located_at_the_call_in_the_program()
     {
-        using var repository = TwoShops(
+        using var repository = CreateTwoShops(
             CatalogClient.Replace("configuration[key + \":Url\"]!", "\"https://api.stripe.com\"", StringComparison.Ordinal),
-            Program("builder.Services.AddCatalogClient(builder.Configuration);", "app.MapGet(\"/\", (ICatalog c) => c.Get());"),
-            Program("")
+            CreateProgram(
+                "builder.Services.AddCatalogClient(builder.Configuration);",
+                "app.MapGet(\"/\", (ICatalog c) => c.Get());"
+            ),
+            CreateProgram("")
         );
         var finding = Assert.Single((await repository.ReadAsync()).Findings, f => f.RuleId == "SPOF3001");
         Assert.Equal(
@@ -527,15 +542,15 @@ public sealed class WholeSolutionTests
     [Theory]
     [InlineData("catalog", new[] { "code:Shop/catalog Catalog:Url Hard" })]
     [InlineData("other", new[] { "code:Platform/catalog  Hard", "code:Shop/other Catalog:Url Unknown" })]
-    public async Task A_client_that_a_library_asks_for_by_its_name_is_that_of_the_program_that_registers_it(
+    public async Task A_named_client_that_a_library_requests_belongs_to_the_program_that_registers_it(
         string name,
         string[] expected
     ) =>
         Assert.Equal(
             expected,
-            await Dependencies(
-                Solution(
-                    Program(
+            await GetDependenciesAsync(
+                CreateSolution(
+                    CreateProgram(
                         $"builder.Services.AddHttpClient(\"{name}\", c => c.BaseAddress = new Uri(builder.Configuration[\"Catalog:Url\"]!));"
                     ),
                     """public class Reader(IHttpClientFactory factory) { public async Task<string> Get() => await factory.CreateClient("catalog").GetStringAsync("items"); }"""
@@ -543,41 +558,44 @@ public sealed class WholeSolutionTests
             )
         );
 
-    private static Repository PackageOf(string more = "", string version = "1.0.0") =>
+    private static Repository CreateSolutionWithPackageProject(string more = "", string version = "1.0.0") =>
         new Repository()
-            .With(
+            .AddFile(
                 "Shop/Shop.csproj",
-                Web()
+                CreateWebProject()
                     .Replace(
                         "</Project>",
                         $"<ItemGroup><PackageReference Include=\"Acme.Clients\" Version=\"{version}\" /></ItemGroup></Project>",
                         StringComparison.Ordinal
                     )
             )
-            .With(
+            .AddFile(
                 "Shop/Program.cs",
-                Program(
+                CreateProgram(
                     "builder.Services.AddCatalogClient(builder.Configuration);",
                     "app.MapGet(\"/\", (ICatalog c) => c.Get());"
                 )
             )
-            .With(
+            .AddFile(
                 "Platform/Platform.csproj",
-                Library()
+                CreateLibraryProject()
                     .Replace(
                         "</Project>",
                         $"<PropertyGroup><PackageId>Acme.Clients</PackageId></PropertyGroup>{more}</Project>",
                         StringComparison.Ordinal
                     )
             )
-            .With("Platform/Platform.cs", CatalogClient);
+            .AddFile("Platform/Platform.cs", CatalogClient);
 
     [Fact]
     public async Task The_project_that_builds_a_missing_package_is_read_in_its_place()
     {
-        using var repository = PackageOf();
+        using var repository = CreateSolutionWithPackageProject();
         var model = await repository.ReadAsync();
-        Assert.Equal("code:Shop/ICatalog Catalog:Url Hard", Show(Assert.Single(model.Projects.SelectMany(p => p.Dependencies))));
+        Assert.Equal(
+            "code:Shop/ICatalog Catalog:Url Hard",
+            FormatDependency(Assert.Single(model.Projects.SelectMany(p => p.Dependencies)))
+        );
         var shop = Assert.Single(model.Projects, p => p.Id == "code:Shop");
         Assert.Equal(["Platform/Platform.csproj"], shop.References);
         Assert.DoesNotContain("Acme.Clients", shop.Load.PackagesMissing);
@@ -589,30 +607,32 @@ public sealed class WholeSolutionTests
     }
 
     [Fact]
-    public async Task A_package_that_was_restored_stays_the_package()
+    public async Task A_restored_package_is_not_replaced_by_its_project()
     {
-        using var repository = PackageOf().WithPackage("Acme.Clients", "1.0.0", "public class Other;");
+        using var repository = CreateSolutionWithPackageProject().AddPackage("Acme.Clients", "1.0.0", "public class Other;");
         var shop = Assert.Single((await repository.ReadAsync()).Projects, p => p.Id == "code:Shop");
         Assert.Empty(shop.References);
     }
 
     [Fact]
-    public async Task A_project_that_needs_the_program_or_one_of_two_with_the_same_package_is_not_taken_for_it()
+    public async Task A_project_does_not_replace_a_package_if_it_references_the_program_or_is_ambiguous()
     {
-        using var circle = PackageOf("<ItemGroup><ProjectReference Include=\"../Shop/Shop.csproj\" /></ItemGroup>");
+        using var circle = CreateSolutionWithPackageProject(
+            "<ItemGroup><ProjectReference Include=\"../Shop/Shop.csproj\" /></ItemGroup>"
+        );
         var model = await circle.ReadAsync();
         Assert.DoesNotContain(model.Gaps, g => g.Kind == GapKind.Error);
         Assert.Empty(Assert.Single(model.Projects, p => p.Id == "code:Shop").References);
 
-        using var two = PackageOf().With("Acme.Clients/Acme.Clients.csproj", Library());
+        using var two = CreateSolutionWithPackageProject().AddFile("Acme.Clients/Acme.Clients.csproj", CreateLibraryProject());
         Assert.Empty(Assert.Single((await two.ReadAsync()).Projects, p => p.Id == "code:Shop").References);
     }
 
     [Fact]
-    public async Task A_library_that_compiles_against_packages_which_the_program_does_not_see_is_followed_all_the_same()
+    public async Task A_library_is_followed_even_if_the_program_does_not_reference_its_packages()
     {
-        using var repository = Solution(
-                Program(
+        using var repository = CreateSolution(
+                CreateProgram(
                     "builder.AddServiceDefaults(); builder.Services.AddCatalogClient(builder.Configuration, Keys.Prices);",
                     "app.MapGet(\"/\", (ICatalog c) => { try { return c.Get(); } catch { return null; } });"
                 ),
@@ -626,9 +646,9 @@ public sealed class WholeSolutionTests
                     }
                     """
             )
-            .With(
+            .AddFile(
                 "Platform/Platform.csproj",
-                Library()
+                CreateLibraryProject()
                     .Replace(" Version=\"9.0.0\" />", " Version=\"9.0.0\" PrivateAssets=\"all\" />", StringComparison.Ordinal)
             );
         var dependency = Assert.Single((await repository.ReadAsync()).Projects.SelectMany(p => p.Dependencies));
@@ -652,11 +672,11 @@ public sealed class WholeSolutionTests
     {
         using var cache = new Repository();
         using var repository = new Repository()
-            .With("Shop.csproj", Web())
-            .With("Program.cs", Program(add))
-            .With("appsettings.json", "{ \"Pay\": { \"Url\": \"http://old\" } }")
-            .With(file, "{ \"Pay\": { \"Url\": \"http://pay\" } }")
-            .With("other.json", "{ \"Pay\": 1 }");
+            .AddFile("Shop.csproj", CreateWebProject())
+            .AddFile("Program.cs", CreateProgram(add))
+            .AddFile("appsettings.json", "{ \"Pay\": { \"Url\": \"http://old\" } }")
+            .AddFile(file, "{ \"Pay\": { \"Url\": \"http://pay\" } }")
+            .AddFile("other.json", "{ \"Pay\": 1 }");
         for (var i = 0; i < 2; i++)
         {
             var files = (await repository.ReadAsync(cache: cache.Root)).Projects[0].Configuration;

@@ -36,7 +36,7 @@ internal static class Archives
         }
 
         var bytes = tar.ToArray();
-        if (headers.Count > 0 && random.Hits(50))
+        if (headers.Count > 0 && random.RollChance(50))
         {
             DamageHeader(bytes.AsSpan(random.Pick(headers), TarBlock), random);
         }
@@ -64,7 +64,7 @@ internal static class Archives
         var values = "\0 /-01234579xgLKS"u8;
         foreach (ref var value in header.Slice(start, random.Next(1, 13)))
         {
-            value = random.Hits(20) ? (byte)random.Next(256) : values[random.Next(values.Length)];
+            value = random.RollChance(20) ? (byte)random.Next(256) : values[random.Next(values.Length)];
         }
 
         header[TarChecksum].Fill((byte)' ');
@@ -81,11 +81,11 @@ internal static class Archives
         }
 
         var bytes = packed.ToArray();
-        if (bytes.Length > 0 && random.Hits(2))
+        if (bytes.Length > 0 && random.RollChance(2))
         {
             bytes[random.Next(bytes.Length)] ^= 0x55;
         }
 
-        return random.Hits(2) ? bytes[..random.Next(bytes.Length + 1)] : bytes;
+        return random.RollChance(2) ? bytes[..random.Next(bytes.Length + 1)] : bytes;
     }
 }

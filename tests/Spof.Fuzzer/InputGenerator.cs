@@ -27,15 +27,15 @@ internal sealed class InputGenerator(FuzzedReader reader, IReadOnlyList<FileTree
             tree = tree.SetItem(path, Mutate(path, tree[path], random));
         }
 
-        return reader.Pack(tree.Count > 1 && random.Hits(2) ? tree.Remove(random.Pick(paths)) : tree, random);
+        return reader.Pack(tree.Count > 1 && random.RollChance(2) ? tree.Remove(random.Pick(paths)) : tree, random);
     }
 
     private string Mutate(string path, string text, Random random)
     {
         var extension = Path.GetExtension(path);
-        var donor = random.Hits(25) ? text : random.Pick([.. _donors[extension]]);
+        var donor = random.RollChance(25) ? text : random.Pick([.. _donors[extension]]);
         var isTemplate = text.Contains("{{", StringComparison.Ordinal);
-        var structured = (extension, random.Hits(85)) switch
+        var structured = (extension, random.RollChance(85)) switch
         {
             (".json", true) => JsonMutator.Mutate(text, donor, random),
             (".yaml" or ".yml", true) when !isTemplate => YamlMutator.Mutate(text, donor, random),

@@ -13,14 +13,16 @@ using Spof.Tool.Settings;
 
 namespace Spof.Fuzzer;
 
-/// <summary>Runs the tool in this process. An internal error leaves as an exception, also if the scan turned it into a gap.</summary>
+/// <summary>
+/// Runs the tool in this process. An internal error is thrown as an exception, even if the scan turned it into a gap.
+/// </summary>
 internal static class Pipeline
 {
     private const string ResultFile = "spof.json";
 
     private static readonly DateOnly Today = new(2027, 1, 15);
     private static readonly OutputFormat[] Formats = Enum.GetValues<OutputFormat>();
-    private static readonly RootCommand Commands = CommandLine.Create(TextWriter.Null, TextWriter.Null);
+    private static readonly RootCommand Commands = CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null);
 
     private static readonly InvocationConfiguration Invocation = new()
     {
@@ -29,47 +31,57 @@ internal static class Pipeline
     };
 
     /// <summary>Returns true for the exceptions with which the tool rejects an input on purpose.</summary>
-    public static bool IsRejection(Exception exception) => exception is UserError or SettingsException or NothingToAnalyse;
+    public static bool IsRejection(Exception exception) =>
+        exception is UserError or SettingsException or NothingToAnalyzeException;
 
     /// <summary>Reads, links and analyzes a folder, compares it with its baseline, and writes one report in a random format.</summary>
     public static async Task<bool> ScanAsync(string folder, Random random, CancellationToken cancellation)
     {
         var request = CreateRequest(folder);
-        var assessment = await Scan.RunAsync(request, null, cancellation);
+        var assessment = await ScanPipeline.RunAsync(request, null, cancellation);
         ThrowOnInternalError(assessment.System);
         if (File.Exists(request.BaselineFile))
         {
-            assessment = Comparison.Compare(assessment, EarlierState.FromFile(request.BaselineFile));
+            assessment = BaselineComparison.Compare(assessment, BaselineLoader.LoadFile(request.BaselineFile));
         }
 
         var format = random.Pick(Formats);
-        var gate = Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false, request.Settings.BudgetGate);
-        var style = new ReportStyle(random.Pick(Enum.GetValues<TextDetail>()), NextCommands.Default)
+        var gate = QualityGate.Evaluate(
+            assessment,
+            FindingLevel.Error,
+            strict: false,
+            request.Settings.IsAvailabilityGateEnabled
+        );
+        var style = new ReportStyle(random.Pick(Enum.GetValues<TextDetail>()), FollowUpCommands.Default)
         {
-            IsNewOnly = assessment.Changes is not null && random.Hits(50),
+            IsNewOnly = assessment.Changes is not null && random.RollChance(50),
             ReadFile = request.ReadFile,
         };
         var run = new RunContext(CommandLine.Version, (int)gate.Code, gate.Reason, FindingLevel.Error);
-        using var reports = new Reports(assessment, run, style, [new(format, OutputTarget.Stdout)], _ => Screen.None);
+        using var reports = new RenderedReports(assessment, run, style, [new(format, OutputTarget.Stdout)], _ =>
+            TerminalStyle.Plain
+        );
 
         // The validation of stored files must accept everything that the tool writes.
         if (format == OutputFormat.Json)
         {
             var stored = SpofJson.Read(new MemoryStream(Write(stream => SpofJson.Write(stream, assessment))));
-            if (!Analysis.WhatIf.CanTryAllAdvice(stored))
+            if (!Analysis.FailureSimulator.CanSimulateAllAdvice(stored))
             {
                 throw new InvalidOperationException("The advice of a result cannot be tried out after it was stored.");
             }
         }
-        else if (format == OutputFormat.Csv && random.Hits(50))
+        else if (format == OutputFormat.Csv && random.RollChance(50))
         {
-            ThrowOnInternalError((await FragmentScan.RunAsync(request, "part", [], null, cancellation)).Open().Body.System);
+            ThrowOnInternalError(
+                (await FragmentScan.RunAsync(request, "part", [], null, cancellation)).Deserialize().Body.System
+            );
         }
 
         return assessment.System.Targets.Any(target => !target.Components.IsEmpty);
     }
 
-    /// <summary>Runs a random command that answers from a stored result.</summary>
+    /// <summary>Runs a random command that queries a stored result.</summary>
     public static async Task<bool> QueryResultAsync(string folder, Random random, CancellationToken cancellation)
     {
         var file = Path.Join(folder, ResultFile);
@@ -95,11 +107,11 @@ internal static class Pipeline
     /// <summary>Merges the fragments of a folder and writes one report in a random format.</summary>
     public static async Task<bool> MergeAsync(string folder, Random random, CancellationToken cancellation)
     {
-        string[] changed = random.Hits(20)
+        string[] changed = random.RollChance(20)
             ? ["--changed", random.Pick([.. Directory.GetFiles(folder).Order(StringComparer.Ordinal)])]
             : [];
         await InvokeAsync(["merge", folder, "-o", $"{random.Pick(Formats)}=-", .. changed], cancellation);
-        return FragmentSet.Read([folder], new()).Values.All(stored => FragmentSet.Open(stored).Head.Error is null);
+        return FragmentLoader.Read([folder], new()).Values.All(stored => FragmentLoader.Deserialize(stored).Head.Error is null);
     }
 
     /// <summary>Solves the Open-PSA file of a folder.</summary>
@@ -112,14 +124,17 @@ internal static class Pipeline
     /// <summary>Adds the baseline of a tree to it.</summary>
     public static async Task<FileTree> AddBaselineAsync(FileTree tree, string folder)
     {
-        var baseline = BaselineBuilder.Build(await Scan.RunAsync(CreateRequest(folder), null, default));
-        return tree.Add(EarlierState.UsualFile, Encoding.UTF8.GetString(Write(stream => BaselineJson.Write(stream, baseline))));
+        var baseline = BaselineBuilder.Build(await ScanPipeline.RunAsync(CreateRequest(folder), null, default));
+        return tree.Add(
+            BaselineLoader.DefaultBaselineFile,
+            Encoding.UTF8.GetString(Write(stream => BaselineJson.Write(stream, baseline)))
+        );
     }
 
     /// <summary>Replaces a tree by the result of its scan.</summary>
     public static async Task<FileTree> CreateResultAsync(FileTree tree, string folder)
     {
-        var assessment = await Scan.RunAsync(CreateRequest(folder), null, default);
+        var assessment = await ScanPipeline.RunAsync(CreateRequest(folder), null, default);
         return tree.Clear().Add(ResultFile, Encoding.UTF8.GetString(Write(stream => SpofJson.Write(stream, assessment))));
     }
 
@@ -130,7 +145,7 @@ internal static class Pipeline
         foreach (var name in tree.Keys.Select(path => path.Split('/')[0]).Distinct())
         {
             var stored = await FragmentScan.RunAsync(CreateRequest(Path.Join(folder, name)), name, [], null, default);
-            var lines = Encoding.UTF8.GetString(stored.Lines.Span).Split('\n');
+            var lines = Encoding.UTF8.GetString(stored.JsonLines.Span).Split('\n');
             fragments = fragments.Add($"{name}/0.json", lines[0]).Add($"{name}/1.json", lines[1]);
         }
 

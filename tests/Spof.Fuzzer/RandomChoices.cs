@@ -6,5 +6,5 @@ internal static class RandomChoices
     public static T Pick<T>(this Random random, IReadOnlyList<T> items) => items[random.Next(items.Count)];
 
     /// <summary>Returns true with the given probability in percent.</summary>
-    public static bool Hits(this Random random, int percent) => random.Next(100) < percent;
+    public static bool RollChance(this Random random, int percent) => random.Next(100) < percent;
 }

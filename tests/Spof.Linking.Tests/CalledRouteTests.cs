@@ -2,12 +2,12 @@ using Spof.Model;
 
 namespace Spof.Linking.Tests;
 
-/// <summary>Who calls one route of another program needs what that route needs, and not the rest.</summary>
+/// <summary>Tests that a caller of one route of another program requires only the dependencies of that route.</summary>
 public sealed class CalledRouteTests
 {
-    private static readonly CodeDependency Stock = Given.Calls("http://stock-db");
-    private static readonly CodeDependency Prices = Given.Calls("http://prices-db");
-    private static readonly CodeDependency Back = Given.Calls("http://back");
+    private static readonly CodeDependency Stock = TestModels.CreateUrlDependency("http://stock-db");
+    private static readonly CodeDependency Prices = TestModels.CreateUrlDependency("http://prices-db");
+    private static readonly CodeDependency Back = TestModels.CreateUrlDependency("http://back");
 
     [Theory]
     [InlineData("GET /stock/{id}", "stock-db")]
@@ -17,11 +17,11 @@ public sealed class CalledRouteTests
     [InlineData("GET /unheard/of", "prices-db stock-db")]
     [InlineData("GET /{id}", "prices-db stock-db")]
     [InlineData(null, "prices-db stock-db")]
-    public void The_ends_of_the_paths_are_compared(string? called, string needed)
+    public void Routes_are_matched_by_path_suffix(string? called, string needed)
     {
         var target = Link(called);
 
-        var needs = Reached(target, target.EntryPoints.Single(e => e.Routes.Contains("GET /page")).ComponentId);
+        var needs = FindReachable(target, target.EntryPoints.Single(e => e.Routes.Contains("GET /page")).ComponentId);
         Assert.Equal(
             needed,
             string.Join(
@@ -36,29 +36,46 @@ public sealed class CalledRouteTests
 
     private static DeploymentTarget Link(string? called)
     {
-        var page = new EntryNeed(Back.Id, NeedLevel.Hard, Access.Both, null, [Given.At()]) { Route = called };
-        var front = Given.Project("Front", dependencies: Back) with { Entries = [Route("GET /page", page), Route("GET /name")] };
-        var back = Given.Project("Back", dependencies: [Stock, Prices]) with
+        var page = new ProgramEntryDependency(
+            Back.Id,
+            DependencyImpact.Hard,
+            AccessModes.Both,
+            null,
+            [TestModels.CreateEvidence()]
+        )
         {
-            Entries = [Route("GET /api/stock/{id}", Need(Stock)), Route("GET /api/prices", Need(Prices))],
+            Route = called,
+        };
+        var front = TestModels.CreateProject("Front", dependencies: Back) with
+        {
+            Entries = [CreateRoute("GET /page", page), CreateRoute("GET /name")],
+        };
+        var back = TestModels.CreateProject("Back", dependencies: [Stock, Prices]) with
+        {
+            Entries =
+            [
+                CreateRoute("GET /api/stock/{id}", CreateEntryDependency(Stock)),
+                CreateRoute("GET /api/prices", CreateEntryDependency(Prices)),
+            ],
         };
         WorkloadDeclaration[] workloads =
         [
-            Given.Workload("front"),
-            Given.Workload("back"),
-            Given.Workload("stock-db"),
-            Given.Workload("prices-db"),
+            TestModels.CreateWorkload("front"),
+            TestModels.CreateWorkload("back"),
+            TestModels.CreateWorkload("stock-db"),
+            TestModels.CreateWorkload("prices-db"),
         ];
-        var declaration = Given.Cluster(workloads, workloads.Select(w => Given.Service(w.Name, w)));
-        return Given.Link(declaration with { Routes = [] }, front, back);
+        var declaration = TestModels.CreateCluster(workloads, workloads.Select(w => TestModels.CreateService(w.Name, w)));
+        return TestModels.Link(declaration with { Routes = [] }, front, back);
     }
 
-    private static ProgramEntry Route(string name, params EntryNeed[] needs) => new(EntryKind.Route, name, [.. needs], null, []);
+    private static ProgramEntry CreateRoute(string name, params ProgramEntryDependency[] needs) =>
+        new(EntryKind.Route, name, [.. needs], null, []);
 
-    private static EntryNeed Need(CodeDependency dependency) =>
-        new(dependency.Id, NeedLevel.Hard, Access.Both, null, [Given.At()]);
+    private static ProgramEntryDependency CreateEntryDependency(CodeDependency dependency) =>
+        new(dependency.Id, DependencyImpact.Hard, AccessModes.Both, null, [TestModels.CreateEvidence()]);
 
-    private static HashSet<string> Reached(DeploymentTarget target, string from)
+    private static HashSet<string> FindReachable(DeploymentTarget target, string from)
     {
         var reached = new HashSet<string>(StringComparer.Ordinal) { from };
         while (target.Dependencies.Where(d => reached.Contains(d.From)).SelectMany(d => d.Targets).Count(reached.Add) > 0) { }

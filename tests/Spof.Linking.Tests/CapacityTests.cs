@@ -4,36 +4,36 @@ namespace Spof.Linking.Tests;
 
 public sealed class CapacityTests
 {
-    private static ContainerDeclaration Container(string name, decimal? request, decimal? limit = null) =>
-        Given.Container(name, "acme/" + name + ":1") with
+    private static ContainerDeclaration CreateContainer(string name, decimal? request, decimal? limit = null) =>
+        TestModels.CreateContainer(name, "acme/" + name + ":1") with
         {
             Resources = new InstanceResources
             {
                 CpuRequest = request,
                 CpuLimit = limit,
-                Evidence = [Given.At($"requests.cpu: {request}")],
+                Evidence = [TestModels.CreateEvidence($"requests.cpu: {request}")],
             },
         };
 
-    private static ScalingDeclaration At(decimal? utilisation, decimal? cores = null, string? container = null) =>
+    private static ScalingDeclaration CreateScaling(decimal? utilisation, decimal? cores = null, string? container = null) =>
         new()
         {
-            Utilisation = utilisation,
-            Cores = cores,
+            TargetUtilization = utilisation,
+            TargetCores = cores,
             Container = container,
-            At = Given.At("averageUtilization: 60", "hpa.yaml", 9),
+            At = TestModels.CreateEvidence("averageUtilization: 60", "hpa.yaml", 9),
         };
 
     private static Component Link(ScalingDeclaration? scaling, params ContainerDeclaration[] containers)
     {
-        var workload = Given.Workload("web", 3, containers: containers) with { Scaling = scaling };
-        return Given.Link(Given.Cluster([workload])).Component(workload.Id);
+        var workload = TestModels.CreateWorkload("web", 3, containers: containers) with { Scaling = scaling };
+        return TestModels.Link(TestModels.CreateCluster([workload])).GetComponent(workload.Id);
     }
 
     [Fact]
-    public void An_instance_carries_the_target_share_of_what_all_its_containers_request()
+    public void The_load_of_an_instance_is_the_target_share_of_all_its_container_requests()
     {
-        var component = Link(At(0.6m), Container("web", 0.5m, 1), Container("proxy", 0.1m, 0.2m));
+        var component = Link(CreateScaling(0.6m), CreateContainer("web", 0.5m, 1), CreateContainer("proxy", 0.1m, 0.2m));
 
         var capacity = component.Capacity!;
         Assert.Equal(
@@ -45,14 +45,19 @@ public sealed class CapacityTests
     }
 
     [Fact]
-    public void Without_a_limit_for_each_container_nothing_but_the_host_bounds_an_instance() =>
-        Assert.Null(Link(At(0.6m), Container("web", 0.5m, 1), Container("proxy", 0.1m)).Capacity!.Most);
+    public void Only_the_host_limits_an_instance_unless_each_container_has_a_limit() =>
+        Assert.Null(Link(CreateScaling(0.6m), CreateContainer("web", 0.5m, 1), CreateContainer("proxy", 0.1m)).Capacity!.Most);
 
     [Fact]
-    public void One_container_may_be_measured_alone() =>
+    public void An_autoscaler_can_measure_a_single_container() =>
         Assert.Equal(
             (0.4m, 0.5m),
-            Link(At(null, cores: 0.4m, container: "web"), Container("web", 0.5m), Container("proxy", null)).Capacity is { } c
+            Link(
+                CreateScaling(null, cores: 0.4m, container: "web"),
+                CreateContainer("web", 0.5m),
+                CreateContainer("proxy", null)
+            ).Capacity
+                is { } c
                 ? (c.Load, c.Assured)
                 : default
         );
@@ -60,7 +65,7 @@ public sealed class CapacityTests
     [Fact]
     public void An_autoscaler_that_cannot_measure_is_an_unknown_load_with_the_reason()
     {
-        var component = Link(At(0.6m), Container("web", 0.5m), Container("proxy", null));
+        var component = Link(CreateScaling(0.6m), CreateContainer("web", 0.5m), CreateContainer("proxy", null));
 
         Assert.Null(component.Capacity);
         Assert.Contains(
@@ -71,18 +76,21 @@ public sealed class CapacityTests
     }
 
     [Fact]
-    public void Requests_alone_say_nothing_about_load()
+    public void Resource_requests_alone_do_not_determine_the_load()
     {
-        var component = Link(null, Container("web", 0.5m, 1));
+        var component = Link(null, CreateContainer("web", 0.5m, 1));
 
         Assert.Null(component.Capacity);
         Assert.DoesNotContain(component.Unknowns, u => u.What == "load");
     }
 
     [Fact]
-    public void What_the_user_states_counts_before_the_autoscaler()
+    public void A_declared_load_takes_precedence_over_the_autoscaler()
     {
-        var workload = Given.Workload("web", 3, containers: Container("web", null)) with { Scaling = At(0.6m) };
+        var workload = TestModels.CreateWorkload("web", 3, containers: CreateContainer("web", null)) with
+        {
+            Scaling = CreateScaling(0.6m),
+        };
         var stated = new Capacity
         {
             Source = LoadSource.Declared,
@@ -97,14 +105,14 @@ public sealed class CapacityTests
             [
                 new NodeSetting
                 {
-                    Match = "web",
+                    NodePattern = "web",
                     Capacity = stated,
                     At = new SourcePosition("spof.yml", 4),
                 },
             ],
         };
 
-        var component = Given.Link(settings, Given.Cluster([workload])).Component(workload.Id);
+        var component = TestModels.Link(settings, TestModels.CreateCluster([workload])).GetComponent(workload.Id);
         Assert.Same(stated, component.Capacity);
         Assert.DoesNotContain(component.Unknowns, u => u.What == "load");
     }

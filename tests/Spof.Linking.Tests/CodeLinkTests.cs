@@ -4,31 +4,34 @@ namespace Spof.Linking.Tests;
 
 public sealed class CodeLinkTests
 {
-    private static readonly WorkloadDeclaration Db = Given.Workload(
+    private static readonly WorkloadDeclaration Db = TestModels.CreateWorkload(
         "orders-db",
         kind: "StatefulSet",
-        containers: Given.Container("db", "postgres:17")
+        containers: TestModels.CreateContainer("db", "postgres:17")
     );
 
-    private static WorkloadDeclaration Orders(params (string, string)[] environment) =>
-        Given.Workload("orders", 2, containers: Given.Container("orders", "acme/orders:1", environment));
+    private static WorkloadDeclaration CreateOrdersWorkload(params (string, string)[] environment) =>
+        TestModels.CreateWorkload("orders", 2, containers: TestModels.CreateContainer("orders", "acme/orders:1", environment));
 
     private static DeploymentTarget LinkOrders(WorkloadDeclaration orders, CodeProject project) =>
-        Given.Link(Given.Cluster([Db, orders], [Given.Service("orders-db", Db)]), project);
+        TestModels.Link(TestModels.CreateCluster([Db, orders], [TestModels.CreateService("orders-db", Db)]), project);
 
     [Fact]
     public void A_configuration_key_is_followed_through_the_environment_variable_of_the_container()
     {
-        var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql));
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", TechnologyIds.PostgreSql)
+        );
         var target = LinkOrders(
-            Orders(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")),
+            CreateOrdersWorkload(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")),
             project
         );
 
-        var edge = Assert.Single(target.From("code:Orders"));
+        var edge = Assert.Single(target.GetDependenciesFrom("code:Orders"));
         Assert.Equal([Db.Id], edge.Targets);
         Assert.Equal([EvidenceLayer.Code, EvidenceLayer.Config, EvidenceLayer.Manifest], edge.Evidence.Select(e => e.Layer));
-        Assert.Equal(Confidence.High, Confidences.WeakestHop(edge.Evidence));
+        Assert.Equal(Confidence.High, ConfidenceCalculator.GetChainConfidence(edge.Evidence));
     }
 
     [Theory]
@@ -39,40 +42,48 @@ public sealed class CodeLinkTests
         "Host=old-db"
     )]
     [InlineData("Legacy__Orders", "Host=orders-db;Database=orders;Username=u;Password=p", "Other", "1")]
-    public void Of_two_keys_the_first_that_is_set_counts(string key, string value, string otherKey, string otherValue)
+    public void The_first_of_two_keys_that_is_set_is_used(string key, string value, string otherKey, string otherValue)
     {
-        var reads = Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql);
-        var project = Given.Project(
+        var reads = TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", TechnologyIds.PostgreSql);
+        var project = TestModels.CreateProject(
             "Orders",
             dependencies: reads with
             {
-                Address = reads.Address with { Otherwise = Given.Reads("Legacy:Orders").Address },
+                Address = reads.Address with { Otherwise = TestModels.CreateConfiguredDependency("Legacy:Orders").Address },
             }
         );
-        var target = LinkOrders(Orders((key, value), (otherKey, otherValue)), project);
+        var target = LinkOrders(CreateOrdersWorkload((key, value), (otherKey, otherValue)), project);
 
-        Assert.Equal([Db.Id], Assert.Single(target.From("code:Orders"), d => !d.Code.IsEmpty).Targets);
+        Assert.Equal(
+            [Db.Id],
+            Assert.Single(target.GetDependenciesFrom("code:Orders"), d => !d.CodeDependencyIds.IsEmpty).Targets
+        );
     }
 
-    /// <summary>Some clients ask the next host only where the first refuses: one that is off may stop them all the same.</summary>
+    /// <summary>
+    /// Some clients try the next host only if the first refuses the connection, so a powered-off host can still block them.
+    /// </summary>
     [Theory]
-    [InlineData(Technology.PostgreSql, "Host=db-a,db-b;Username=u", "db-a|db-b Hard")]
+    [InlineData(TechnologyIds.PostgreSql, "Host=db-a,db-b;Username=u", "db-a|db-b Hard")]
     [InlineData("mySql", "Server=db-a,db-b;Uid=u;Load Balance=FailOver", "db-a Unknown, db-a|db-b Hard")]
     [InlineData("mySql", "Server=db-a,db-b;Uid=u", "db-a Unknown, db-a|db-b Hard, db-b Unknown")]
     [InlineData("mySql", "Server=db-a;Uid=u", "db-a Hard")]
-    public void A_list_of_hosts_is_worth_what_its_client_makes_of_it(string technology, string text, string expected)
+    public void The_redundancy_of_a_host_list_depends_on_its_client(string technology, string text, string expected)
     {
         WorkloadDeclaration[] hosts =
         [
             .. new[] { "db-a", "db-b" }.Select(n =>
-                Given.Workload(n, kind: "StatefulSet", containers: Given.Container("db", "acme/db:1"))
+                TestModels.CreateWorkload(n, kind: "StatefulSet", containers: TestModels.CreateContainer("db", "acme/db:1"))
             ),
         ];
-        var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", technology));
-        var target = Given.Link(
-            Given.Cluster(
-                [.. hosts, Orders(("ConnectionStrings__Orders", text))],
-                [.. hosts.Select(h => Given.Service(h.Name, h))]
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", technology)
+        );
+        var target = TestModels.Link(
+            TestModels.CreateCluster(
+                [.. hosts, CreateOrdersWorkload(("ConnectionStrings__Orders", text))],
+                [.. hosts.Select(h => TestModels.CreateService(h.Name, h))]
             ),
             project
         );
@@ -82,93 +93,116 @@ public sealed class CodeLinkTests
             string.Join(
                 ", ",
                 target
-                    .From("code:Orders")
+                    .GetDependenciesFrom("code:Orders")
                     .Select(d => string.Join('|', d.Targets.Select(t => t.Split('/')[^1])) + " " + d.Strength)
             )
         );
     }
 
     [Theory]
-    [InlineData(Technology.PostgreSql, "Host=orders-db;Username=u", 30d, false)]
-    [InlineData(Technology.PostgreSql, "Host=orders-db;Username=u;Command Timeout=0", null, true)]
+    [InlineData(TechnologyIds.PostgreSql, "Host=orders-db;Username=u", 30d, false)]
+    [InlineData(TechnologyIds.PostgreSql, "Host=orders-db;Username=u;Command Timeout=0", null, true)]
     [InlineData("nats", "nats://orders-db:4222", null, true)]
-    public void Where_nothing_is_set_the_client_decides_how_long_a_command_may_take(
+    public void The_default_command_timeout_of_the_client_applies_if_none_is_configured(
         string technology,
         string text,
         double? seconds,
         bool isUnlimited
     )
     {
-        var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", technology));
-        var client = Assert.Single(LinkOrders(Orders(("ConnectionStrings__Orders", text)), project).From("code:Orders")).Client!;
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", technology)
+        );
+        var client = Assert
+            .Single(
+                LinkOrders(CreateOrdersWorkload(("ConnectionStrings__Orders", text)), project).GetDependenciesFrom("code:Orders")
+            )
+            .Client!;
 
         Assert.Equal((seconds, isUnlimited), (client.TimeoutSeconds, client.IsUnlimited));
     }
 
     [Fact]
-    public void A_dependency_that_code_shows_by_name_only_is_linked_with_less_confidence()
+    public void A_dependency_matched_only_by_name_is_linked_with_less_confidence()
     {
-        var reads = Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql, Strength.Unknown);
-        var project = Given.Project(
+        var reads = TestModels.CreateConfiguredDependency(
+            "ConnectionStrings:Orders",
+            TechnologyIds.PostgreSql,
+            DependencyStrength.Unknown
+        );
+        var project = TestModels.CreateProject(
             "Orders",
             dependencies: reads with
             {
-                Evidence = [reads.Evidence[0] with { How = Certainty.Inferred }],
+                Evidence = [reads.Evidence[0] with { How = EvidenceCertainty.Inferred }],
             }
         );
         var target = LinkOrders(
-            Orders(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")),
+            CreateOrdersWorkload(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")),
             project
         );
 
-        var edge = Assert.Single(target.From("code:Orders"));
-        Assert.Equal((Strength.Hard, Confidence.Medium), (edge.Strength, Confidences.WeakestHop(edge.Evidence)));
+        var edge = Assert.Single(target.GetDependenciesFrom("code:Orders"));
+        Assert.Equal(
+            (DependencyStrength.Hard, Confidence.Medium),
+            (edge.Strength, ConfidenceCalculator.GetChainConfidence(edge.Evidence))
+        );
         Assert.Equal((1, 1), (target.Coverage.EndpointsResolved, target.Coverage.Endpoints));
     }
 
     [Fact]
-    public void The_code_names_a_component_that_alone_runs_it_and_the_manifest_is_an_alias()
+    public void The_only_workload_of_a_project_takes_its_name_and_keeps_the_manifest_name_as_an_alias()
     {
-        var target = LinkOrders(Orders(), Given.Project("Orders"));
+        var target = LinkOrders(CreateOrdersWorkload(), TestModels.CreateProject("Orders"));
 
-        Assert.Contains("k8s:shop/Deployment/orders", target.Component("code:Orders").Aliases);
+        Assert.Contains("k8s:shop/Deployment/orders", target.GetComponent("code:Orders").Aliases);
     }
 
     [Fact]
     public void Two_workloads_that_run_the_same_project_keep_their_own_names()
     {
-        var batch = Given.Workload("orders-batch", containers: Given.Container("orders", "acme/orders:1"));
-        var target = Given.Link(Given.Cluster([Orders(), batch]), Given.Project("Orders"));
+        var batch = TestModels.CreateWorkload("orders-batch", containers: TestModels.CreateContainer("orders", "acme/orders:1"));
+        var target = TestModels.Link(
+            TestModels.CreateCluster([CreateOrdersWorkload(), batch]),
+            TestModels.CreateProject("Orders")
+        );
 
         Assert.Equal(["k8s:shop/Deployment/orders", "k8s:shop/Deployment/orders-batch"], target.Components.Select(c => c.Id));
     }
 
     [Fact]
-    public void A_variable_that_names_what_the_code_is_known_to_call_adds_no_need_of_its_own()
+    public void A_variable_for_a_target_that_the_code_already_calls_adds_no_dependency()
     {
-        var project = Given.Project("Orders", dependencies: Given.Calls("http://orders-db", strength: Strength.Soft));
-        var target = LinkOrders(Orders(("Other__Url", "http://orders-db:5432")), project);
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateUrlDependency("http://orders-db", strength: DependencyStrength.Soft)
+        );
+        var target = LinkOrders(CreateOrdersWorkload(("Other__Url", "http://orders-db:5432")), project);
 
-        Assert.Equal(Strength.Soft, Assert.Single(target.From("code:Orders")).Strength);
+        Assert.Equal(DependencyStrength.Soft, Assert.Single(target.GetDependenciesFrom("code:Orders")).Strength);
     }
 
     [Fact]
-    public void A_developer_default_on_the_same_machine_is_no_dependency_and_is_listed()
+    public void A_localhost_development_default_is_listed_but_is_not_a_dependency()
     {
-        var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql)) with
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", TechnologyIds.PostgreSql)
+        ) with
         {
             Configuration =
             [
                 new ConfigurationFile(
                     "src/Orders/appsettings.json",
                     null,
-                    [Given.Setting("ConnectionStrings:Orders", "Host=localhost;Database=orders")]
+                    [TestModels.CreateSetting("ConnectionStrings:Orders", "Host=localhost;Database=orders")]
                 ),
             ],
         };
-        var target = LinkOrders(Orders(), project);
+        var target = LinkOrders(CreateOrdersWorkload(), project);
 
-        Assert.Empty(target.From("code:Orders"));
+        Assert.Empty(target.GetDependenciesFrom("code:Orders"));
         Assert.Contains(target.Unlinked, u =>
             u.Text == "localhost" && u.Reason.Contains("points to localhost", StringComparison.Ordinal)
         );
@@ -179,27 +213,36 @@ public sealed class CodeLinkTests
     [InlineData("Staging", null)]
     public void The_environment_of_the_container_chooses_the_overlay(string? environment, string? expected)
     {
-        var project = Given.Project("Orders", dependencies: Given.Reads("Db:Host", Technology.PostgreSql)) with
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateConfiguredDependency("Db:Host", TechnologyIds.PostgreSql)
+        ) with
         {
             Configuration =
             [
                 new ConfigurationFile(
                     "src/Orders/appsettings.Production.json",
                     "Production",
-                    [Given.Setting("Db:Host", "orders-db")]
+                    [TestModels.CreateSetting("Db:Host", "orders-db")]
                 ),
-                new ConfigurationFile("src/Orders/appsettings.json", null, [Given.Setting("Db:Host", "localhost")]),
+                new ConfigurationFile("src/Orders/appsettings.json", null, [TestModels.CreateSetting("Db:Host", "localhost")]),
             ],
         };
-        var target = LinkOrders(environment is null ? Orders() : Orders(("ASPNETCORE_ENVIRONMENT", environment)), project);
+        var target = LinkOrders(
+            environment is null ? CreateOrdersWorkload() : CreateOrdersWorkload(("ASPNETCORE_ENVIRONMENT", environment)),
+            project
+        );
 
-        Assert.Equal(expected is null ? [] : [Db.Id], target.From("code:Orders").SelectMany(d => d.Targets));
+        Assert.Equal(expected is null ? [] : [Db.Id], target.GetDependenciesFrom("code:Orders").SelectMany(d => d.Targets));
     }
 
     [Fact]
-    public void A_key_that_nobody_sets_is_listed_with_its_name()
+    public void A_key_that_is_never_set_is_listed_with_its_name()
     {
-        var target = LinkOrders(Orders(), Given.Project("Orders", dependencies: Given.Reads("Services:Inventory")));
+        var target = LinkOrders(
+            CreateOrdersWorkload(),
+            TestModels.CreateProject("Orders", dependencies: TestModels.CreateConfiguredDependency("Services:Inventory"))
+        );
 
         Assert.Contains("'Services:Inventory'", Assert.Single(target.Unlinked).Reason, StringComparison.Ordinal);
     }
@@ -207,72 +250,95 @@ public sealed class CodeLinkTests
     [Fact]
     public void Code_in_a_referenced_library_belongs_to_the_service_that_runs_it()
     {
-        var library = Given.Project(
+        var library = TestModels.CreateProject(
             "Shop.Data",
             ProjectKind.Library,
-            Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql)
+            TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", TechnologyIds.PostgreSql)
         );
-        var service = Given.Project("Orders") with { References = [library.Path] };
-        var orders = Orders(("ConnectionStrings__Orders", "Host=orders-db"));
-        var target = Given.Link(Given.Cluster([Db, orders], [Given.Service("orders-db", Db)]), service, library);
+        var service = TestModels.CreateProject("Orders") with { References = [library.Path] };
+        var orders = CreateOrdersWorkload(("ConnectionStrings__Orders", "Host=orders-db"));
+        var target = TestModels.Link(
+            TestModels.CreateCluster([Db, orders], [TestModels.CreateService("orders-db", Db)]),
+            service,
+            library
+        );
 
-        Assert.Equal([Db.Id], Assert.Single(target.From("code:Orders")).Targets);
+        Assert.Equal([Db.Id], Assert.Single(target.GetDependenciesFrom("code:Orders")).Targets);
     }
 
     [Fact]
     public void Several_hosts_of_one_address_are_alternatives()
     {
-        var second = Given.Workload("orders-db2", kind: "StatefulSet", containers: Given.Container("db", "postgres:17"));
-        var orders = Orders(("ConnectionStrings__Orders", "Host=orders-db,orders-db2;Database=orders"));
-        var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql));
-        var target = Given.Link(
-            Given.Cluster([Db, second, orders], [Given.Service("orders-db", Db), Given.Service("orders-db2", second)]),
+        var second = TestModels.CreateWorkload(
+            "orders-db2",
+            kind: "StatefulSet",
+            containers: TestModels.CreateContainer("db", "postgres:17")
+        );
+        var orders = CreateOrdersWorkload(("ConnectionStrings__Orders", "Host=orders-db,orders-db2;Database=orders"));
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", TechnologyIds.PostgreSql)
+        );
+        var target = TestModels.Link(
+            TestModels.CreateCluster(
+                [Db, second, orders],
+                [TestModels.CreateService("orders-db", Db), TestModels.CreateService("orders-db2", second)]
+            ),
             project
         );
 
-        var edge = Assert.Single(target.From("code:Orders"));
+        var edge = Assert.Single(target.GetDependenciesFrom("code:Orders"));
         Assert.Equal((2, 1), (edge.Targets.Length, edge.Needed));
     }
 
     [Fact]
-    public void A_substitute_in_code_makes_the_dependency_soft()
+    public void A_fallback_in_code_makes_the_dependency_soft()
     {
-        var project = Given.Project("Orders", dependencies: Given.Calls("https://api.stripe.com", strength: Strength.Soft));
-        var target = LinkOrders(Orders(), project);
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateUrlDependency("https://api.stripe.com", strength: DependencyStrength.Soft)
+        );
+        var target = LinkOrders(CreateOrdersWorkload(), project);
 
-        Assert.Equal(Strength.Soft, Assert.Single(target.From("code:Orders")).Strength);
+        Assert.Equal(DependencyStrength.Soft, Assert.Single(target.GetDependenciesFrom("code:Orders")).Strength);
     }
 
     [Fact]
-    public void A_discovery_name_is_the_platforms_name_unless_configuration_lists_endpoints()
+    public void A_service_discovery_name_is_a_platform_name_unless_configuration_lists_endpoints()
     {
-        var basket = Given.Workload("basket");
-        var other = Given.Workload("other");
-        var project = Given.Project("Orders", dependencies: Given.Calls("http://basket", AddressOrigin.ServiceDiscovery));
-        var names = new[] { Given.Service("basket", basket), Given.Service("other", other) };
+        var basket = TestModels.CreateWorkload("basket");
+        var other = TestModels.CreateWorkload("other");
+        var project = TestModels.CreateProject(
+            "Orders",
+            dependencies: TestModels.CreateUrlDependency("http://basket", AddressOrigin.ServiceDiscovery)
+        );
+        var names = new[] { TestModels.CreateService("basket", basket), TestModels.CreateService("other", other) };
 
-        var plain = Given.Link(Given.Cluster([basket, other, Orders()], names), project);
-        Assert.Equal([basket.Id], Assert.Single(plain.From("code:Orders")).Targets);
+        var plain = TestModels.Link(TestModels.CreateCluster([basket, other, CreateOrdersWorkload()], names), project);
+        Assert.Equal([basket.Id], Assert.Single(plain.GetDependenciesFrom("code:Orders")).Targets);
 
-        var configured = Given.Link(
-            Given.Cluster([basket, other, Orders(("services__basket__http__0", "http://other:8080"))], names),
+        var configured = TestModels.Link(
+            TestModels.CreateCluster(
+                [basket, other, CreateOrdersWorkload(("services__basket__http__0", "http://other:8080"))],
+                names
+            ),
             project
         );
-        Assert.Equal([other.Id], Assert.Single(configured.From("code:Orders")).Targets);
+        Assert.Equal([other.Id], Assert.Single(configured.GetDependenciesFrom("code:Orders")).Targets);
     }
 
     [Theory]
-    [InlineData("acme/orders:1", "Orders", Certainty.Resolved)]
-    [InlineData("reg.acme.io:5000/acme/orders.api@sha256:00", "Orders.Api", Certainty.Resolved)]
-    [InlineData("acme/orders-service:1", "Orders.Api", Certainty.Inferred)]
-    public void An_image_leads_to_the_project_of_the_same_name_and_by_likeness_only_as_inferred(
+    [InlineData("acme/orders:1", "Orders", EvidenceCertainty.Resolved)]
+    [InlineData("reg.acme.io:5000/acme/orders.api@sha256:00", "Orders.Api", EvidenceCertainty.Resolved)]
+    [InlineData("acme/orders-service:1", "Orders.Api", EvidenceCertainty.Inferred)]
+    public void An_image_matches_the_project_of_the_same_name_and_a_similar_name_is_only_inferred(
         string image,
         string assembly,
-        Certainty expected
+        EvidenceCertainty expected
     )
     {
-        var workload = Given.Workload("x", containers: Given.Container("x", image));
-        var matcher = new ProjectMatcher([Given.Project(assembly), Given.Project("Basket")], []);
+        var workload = TestModels.CreateWorkload("x", containers: TestModels.CreateContainer("x", image));
+        var matcher = new ProjectMatcher([TestModels.CreateProject(assembly), TestModels.CreateProject("Basket")], []);
 
         var match = matcher.Match(workload, workload.Containers[0]);
         Assert.Equal(assembly, match!.Project.AssemblyName);
@@ -280,18 +346,24 @@ public sealed class CodeLinkTests
     }
 
     [Fact]
-    public void The_assembly_that_a_Dockerfile_starts_decides_whatever_the_image_is_called()
+    public void The_assembly_that_a_Dockerfile_starts_selects_the_project_regardless_of_the_image_name()
     {
         var build = new BuildDeclaration(
             "src",
             "src/Basket/Dockerfile",
             "Orders",
             [],
-            Given.At("build"),
-            Given.At("ENTRYPOINT [\"dotnet\", \"Orders.dll\"]")
+            TestModels.CreateEvidence("build"),
+            TestModels.CreateEvidence("ENTRYPOINT [\"dotnet\", \"Orders.dll\"]")
         );
-        var workload = Given.Workload("x", containers: Given.Container("x", "acme/basket:1") with { Build = build });
-        var matcher = new ProjectMatcher([Given.Project("Orders"), Given.Project("Basket")], []);
+        var workload = TestModels.CreateWorkload(
+            "x",
+            containers: TestModels.CreateContainer("x", "acme/basket:1") with
+            {
+                Build = build,
+            }
+        );
+        var matcher = new ProjectMatcher([TestModels.CreateProject("Orders"), TestModels.CreateProject("Basket")], []);
 
         Assert.Equal("Orders", matcher.Match(workload, workload.Containers[0])!.Project.AssemblyName);
     }
@@ -299,16 +371,28 @@ public sealed class CodeLinkTests
     [Fact]
     public void An_image_that_Compose_builds_names_the_project_in_the_cluster_too()
     {
-        var build = new BuildDeclaration(".", "src/Orders/Dockerfile", "Orders", [], Given.At("build"), null);
+        var build = new BuildDeclaration(".", "src/Orders/Dockerfile", "Orders", [], TestModels.CreateEvidence("build"), null);
         var compose = new TargetDeclaration
         {
             Id = "compose:shop",
             Kind = TargetKind.Compose,
             Name = "shop",
-            Workloads = [Given.Workload("svc1", containers: Given.Container("svc1", "acme/checkout") with { Build = build })],
+            Workloads =
+            [
+                TestModels.CreateWorkload(
+                    "svc1",
+                    containers: TestModels.CreateContainer("svc1", "acme/checkout") with
+                    {
+                        Build = build,
+                    }
+                ),
+            ],
         };
-        var workload = Given.Workload("checkout", containers: Given.Container("checkout", "acme/checkout:2.0"));
-        var matcher = new ProjectMatcher([Given.Project("Orders")], [compose, Given.Cluster([workload])]);
+        var workload = TestModels.CreateWorkload(
+            "checkout",
+            containers: TestModels.CreateContainer("checkout", "acme/checkout:2.0")
+        );
+        var matcher = new ProjectMatcher([TestModels.CreateProject("Orders")], [compose, TestModels.CreateCluster([workload])]);
 
         Assert.Equal("Orders", matcher.Match(workload, workload.Containers[0])!.Project.AssemblyName);
     }
@@ -316,9 +400,9 @@ public sealed class CodeLinkTests
     [Fact]
     public void A_library_or_test_project_is_never_what_runs_in_a_container()
     {
-        var workload = Given.Workload("orders");
+        var workload = TestModels.CreateWorkload("orders");
         var matcher = new ProjectMatcher(
-            [Given.Project("Orders", ProjectKind.Library), Given.Project("Orders", ProjectKind.Test)],
+            [TestModels.CreateProject("Orders", ProjectKind.Library), TestModels.CreateProject("Orders", ProjectKind.Test)],
             []
         );
 
@@ -326,7 +410,7 @@ public sealed class CodeLinkTests
     }
 
     [Fact]
-    public void What_both_readers_could_not_read_is_told_once()
+    public void An_input_that_both_readers_could_not_read_is_reported_once()
     {
         var link = new Gap(
             new SourcePosition("out", 1),
@@ -345,15 +429,21 @@ public sealed class CodeLinkTests
     public void Without_manifests_the_projects_themselves_are_the_system()
     {
         var system = Linker.Link(
-            new CodeModel { Projects = [Given.Project("Orders", dependencies: Given.Calls("https://api.stripe.com"))] },
+            new CodeModel
+            {
+                Projects =
+                [
+                    TestModels.CreateProject("Orders", dependencies: TestModels.CreateUrlDependency("https://api.stripe.com")),
+                ],
+            },
             ManifestModel.Empty,
             new LinkOptions { SystemName = "shop" }
         );
 
         var target = Assert.Single(system.Targets);
         Assert.Equal(TargetKind.Code, target.Kind);
-        Assert.True(target.Component("code:Orders").Instances.IsUnknown);
-        Assert.Equal(["host:api.stripe.com"], Assert.Single(target.From("code:Orders")).Targets);
+        Assert.True(target.GetComponent("code:Orders").Instances.IsUnknown);
+        Assert.Equal(["host:api.stripe.com"], Assert.Single(target.GetDependenciesFrom("code:Orders")).Targets);
         Assert.Equal("code:Orders", Assert.Single(target.EntryPoints).Id);
     }
 }

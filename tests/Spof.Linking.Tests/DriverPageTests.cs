@@ -2,7 +2,9 @@ using Spof.Libraries;
 
 namespace Spof.Linking.Tests;
 
-/// <summary>What <c>docs/analysis.md</c> says of clients whose server is away is what the table of servers holds.</summary>
+/// <summary>
+/// Verifies that <c>docs/analysis.md</c> matches the server table on how clients behave when their server is unavailable.
+/// </summary>
 public sealed class DriverPageTests
 {
     [Theory]
@@ -13,20 +15,24 @@ public sealed class DriverPageTests
     [InlineData("Redis")]
     [InlineData("RabbitMq")]
     [InlineData("Nats")]
-    public void The_page_has_the_row_of_each_driver(string server)
+    public void The_documentation_has_a_row_for_each_driver(string server)
     {
-        var driver = Server.Named(server)!.Driver!;
-        var (seconds, setting) = driver.Connect!.Value;
+        var driver = Server.FindByName(server)!.Driver!;
+        var (seconds, setting) = driver.ConnectTimeout!.Value;
         var list = driver.HostList switch
         {
-            HostListWorth.Failover => "each host is asked, with time of its own",
-            HostListWorth.OnlyAfterRefusal => "the next host is asked only where the first refuses",
+            HostListSupport.Failover => "each host is asked, with time of its own",
+            HostListSupport.OnlyAfterRefusal => "the next host is asked only where the first refuses",
             _ => "not tried",
         };
-        Assert.Contains($"\n| {driver.Seen} | {seconds} s | `{setting}` | {list} |\n", Page(), StringComparison.Ordinal);
+        Assert.Contains(
+            $"\n| {driver.MeasuredVersions} | {seconds} s | `{setting}` | {list} |\n",
+            ReadPage(),
+            StringComparison.Ordinal
+        );
     }
 
-    private static string Page()
+    private static string ReadPage()
     {
         var folder = AppContext.BaseDirectory;
         while (!File.Exists(Path.Combine(folder, "SpofAnalyzers.sln")))

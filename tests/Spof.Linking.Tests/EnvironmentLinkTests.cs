@@ -4,119 +4,141 @@ namespace Spof.Linking.Tests;
 
 public sealed class EnvironmentLinkTests
 {
-    private static readonly WorkloadDeclaration Orders = Given.Workload("orders");
+    private static readonly WorkloadDeclaration Orders = TestModels.CreateWorkload("orders");
 
-    /// <summary>C# in which nobody understood a call, so that it may read any variable.</summary>
-    private static readonly CodeProject Front = Given.Project("Front") with { Load = new LoadQuality { Candidates = 1 } };
-
-    private static DeploymentTarget Link(Setting variable, string image = "acme/orders:1", params CodeProject[] projects)
+    /// <summary>A C# project with an unresolved call, so it might read any variable.</summary>
+    private static readonly CodeProject Front = TestModels.CreateProject("Front") with
     {
-        var orders = Orders with { Containers = [Given.Container("orders", image)] };
-        var front = Given.Workload(
+        Load = new LoadQuality { Candidates = 1 },
+    };
+
+    private static DeploymentTarget LinkWithVariable(
+        Setting variable,
+        string image = "acme/orders:1",
+        params CodeProject[] projects
+    )
+    {
+        var orders = Orders with { Containers = [TestModels.CreateContainer("orders", image)] };
+        var front = TestModels.CreateWorkload(
             "front",
-            containers: Given.Container("front", "acme/front:1") with
+            containers: TestModels.CreateContainer("front", "acme/front:1") with
             {
                 Environment = [variable],
             }
         );
-        return Given.Link(Given.Cluster([front, orders], [Given.Service("orders", orders)]), projects);
+        return TestModels.Link(TestModels.CreateCluster([front, orders], [TestModels.CreateService("orders", orders)]), projects);
     }
 
-    private static Strength StrengthOf(DeploymentTarget target) =>
+    private static DependencyStrength GetStrength(DeploymentTarget target) =>
         Assert.Single(target.Dependencies, d => d.Targets.Contains(Orders.Id)).Strength;
 
     [Theory]
-    [InlineData("ORDERS_URL", "http://orders/api", Strength.Hard)]
-    [InlineData("OrdersUrlHC", "http://orders/api", Strength.Soft)]
-    [InlineData("ORDERS_URL", "http://orders/hc", Strength.Soft)]
-    [InlineData("HealthChecksUI__HealthChecks__0__Uri", "http://orders/status", Strength.Soft)]
-    [InlineData("HealthRecords__Url", "http://orders/records", Strength.Hard)]
-    public void Who_only_asks_for_the_health_of_another_goes_on_without_it(string key, string value, Strength expected) =>
-        Assert.Equal(expected, StrengthOf(Link(Given.Setting(key, value), projects: Front)));
+    [InlineData("ORDERS_URL", "http://orders/api", DependencyStrength.Hard)]
+    [InlineData("OrdersUrlHC", "http://orders/api", DependencyStrength.Soft)]
+    [InlineData("ORDERS_URL", "http://orders/hc", DependencyStrength.Soft)]
+    [InlineData("HealthChecksUI__HealthChecks__0__Uri", "http://orders/status", DependencyStrength.Soft)]
+    [InlineData("HealthRecords__Url", "http://orders/records", DependencyStrength.Hard)]
+    public void A_health_check_of_another_service_is_a_soft_dependency(string key, string value, DependencyStrength expected) =>
+        Assert.Equal(expected, GetStrength(LinkWithVariable(TestModels.CreateSetting(key, value), projects: Front)));
 
     [Theory]
-    [InlineData("acme/orders:1", "http://orders", "http://stock", Strength.Unknown)]
-    [InlineData("acme/orders:1", "http://orders", "http://orders/records", Strength.Hard)]
-    [InlineData("postgres:17", "orders", "http://stock", Strength.Hard)]
-    [InlineData("acme/database:1", "postgres://orders:5432/main", "http://stock", Strength.Hard)]
-    [InlineData("acme/database:1", "orders:6379", "http://stock", Strength.Hard)]
-    public void Which_of_several_services_a_program_in_another_language_goes_on_without_is_not_known(
+    [InlineData("acme/orders:1", "http://orders", "http://stock", DependencyStrength.Unknown)]
+    [InlineData("acme/orders:1", "http://orders", "http://orders/records", DependencyStrength.Hard)]
+    [InlineData("postgres:17", "orders", "http://stock", DependencyStrength.Hard)]
+    [InlineData("acme/database:1", "postgres://orders:5432/main", "http://stock", DependencyStrength.Hard)]
+    [InlineData("acme/database:1", "orders:6379", "http://stock", DependencyStrength.Hard)]
+    public void A_program_in_another_language_with_several_dependencies_has_unknown_strengths(
         string image,
         string value,
         string other,
-        Strength expected
+        DependencyStrength expected
     )
     {
-        var orders = Orders with { Containers = [Given.Container("orders", image)] };
-        var stock = Given.Workload("stock");
-        var front = Given.Workload(
+        var orders = Orders with { Containers = [TestModels.CreateContainer("orders", image)] };
+        var stock = TestModels.CreateWorkload("stock");
+        var front = TestModels.CreateWorkload(
             "front",
-            containers: Given.Container("front", "acme/front:1", ("ORDERS_HOST", value), ("OTHER_URL", other))
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("ORDERS_HOST", value), ("OTHER_URL", other))
         );
 
-        var target = Given.Link(
-            Given.Cluster([front, orders, stock], [Given.Service("orders", orders), Given.Service("stock", stock)])
+        var target = TestModels.Link(
+            TestModels.CreateCluster(
+                [front, orders, stock],
+                [TestModels.CreateService("orders", orders), TestModels.CreateService("stock", stock)]
+            )
         );
 
         var edges = target.Dependencies.Where(d => d.Targets.Contains(Orders.Id)).ToArray();
         Assert.All(edges, e => Assert.Equal(expected, e.Strength));
         Assert.All(edges, e =>
             Assert.Equal(
-                expected == Strength.Unknown,
+                expected == DependencyStrength.Unknown,
                 e.Unknowns.Any(u => u.Reason.Contains("the code of 'front' was not read", StringComparison.Ordinal))
             )
         );
-        Assert.Equal(expected == Strength.Unknown ? 1 : 0, target.Coverage.Values - target.Coverage.ValuesKnown);
+        Assert.Equal(expected == DependencyStrength.Unknown ? 1 : 0, target.Coverage.Values - target.Coverage.ValuesKnown);
     }
 
     [Fact]
-    public void What_a_proxy_is_told_to_forward_to_is_needed()
+    public void A_configured_proxy_backend_is_a_hard_dependency()
     {
-        var orders = Orders with { Containers = [Given.Container("orders", "acme/orders:1")] };
-        var proxy = Given.Workload("proxy", containers: Given.Container("proxy", "nginx:1.28", ("BACKEND_URL", "http://orders")));
+        var orders = Orders with { Containers = [TestModels.CreateContainer("orders", "acme/orders:1")] };
+        var proxy = TestModels.CreateWorkload(
+            "proxy",
+            containers: TestModels.CreateContainer("proxy", "nginx:1.28", ("BACKEND_URL", "http://orders"))
+        );
 
-        Assert.Equal(Strength.Hard, StrengthOf(Given.Link(Given.Cluster([proxy, orders], [Given.Service("orders", orders)]))));
+        Assert.Equal(
+            DependencyStrength.Hard,
+            GetStrength(TestModels.Link(TestModels.CreateCluster([proxy, orders], [TestModels.CreateService("orders", orders)])))
+        );
     }
 
     [Theory]
-    [InlineData("datalust/seq:2024", Strength.Soft)]
-    [InlineData("otel/opentelemetry-collector-contrib:0.100.0", Strength.Soft)]
-    [InlineData("acme/seqs:1", Strength.Hard)]
-    public void What_takes_logs_and_traces_stops_no_sender(string image, Strength expected) =>
-        Assert.Equal(expected, StrengthOf(Link(Given.Setting("Sink__ServerUrl", "http://orders:5341"), image, Front)));
+    [InlineData("datalust/seq:2024", DependencyStrength.Soft)]
+    [InlineData("otel/opentelemetry-collector-contrib:0.100.0", DependencyStrength.Soft)]
+    [InlineData("acme/seqs:1", DependencyStrength.Hard)]
+    public void A_log_or_trace_collector_is_not_a_hard_dependency(string image, DependencyStrength expected) =>
+        Assert.Equal(
+            expected,
+            GetStrength(LinkWithVariable(TestModels.CreateSetting("Sink__ServerUrl", "http://orders:5341"), image, Front))
+        );
 
     [Theory]
-    [InlineData(true, 2, Strength.Unknown)]
-    [InlineData(true, 1, Strength.Hard)]
-    [InlineData(false, 2, Strength.Hard)]
-    public void A_list_of_values_that_several_workloads_take_over_does_not_show_which_of_them_reads_one(
+    [InlineData(true, 2, DependencyStrength.Unknown)]
+    [InlineData(true, 1, DependencyStrength.Hard)]
+    [InlineData(false, 2, DependencyStrength.Hard)]
+    public void Variables_shared_by_several_workloads_do_not_prove_which_workload_reads_them(
         bool isFromList,
         int takers,
-        Strength expected
+        DependencyStrength expected
     )
     {
-        var orders = Orders with { Containers = [Given.Container("orders", "acme/orders:1")] };
-        var variable = Given.Setting("ORDERS_URL", "http://orders") with { IsFromList = isFromList };
+        var orders = Orders with { Containers = [TestModels.CreateContainer("orders", "acme/orders:1")] };
+        var variable = TestModels.CreateSetting("ORDERS_URL", "http://orders") with { IsBulkImported = isFromList };
         var fronts = Enumerable
             .Range(1, takers)
             .Select(i =>
-                Given.Workload(
+                TestModels.CreateWorkload(
                     $"front{i}",
-                    containers: Given.Container("front", "acme/front:1") with
+                    containers: TestModels.CreateContainer("front", "acme/front:1") with
                     {
                         Environment = [variable],
                     }
                 )
             );
 
-        var target = Given.Link(Given.Cluster([.. fronts, orders], [Given.Service("orders", orders)]), Front);
+        var target = TestModels.Link(
+            TestModels.CreateCluster([.. fronts, orders], [TestModels.CreateService("orders", orders)]),
+            Front
+        );
 
         var edges = target.Dependencies.Where(d => d.Targets.Contains(orders.Id)).ToArray();
         Assert.Equal(takers, edges.Length);
         Assert.All(edges, e => Assert.Equal(expected, e.Strength));
         Assert.All(edges, e =>
             Assert.Equal(
-                expected == Strength.Unknown,
+                expected == DependencyStrength.Unknown,
                 e.Unknowns.Any(u =>
                     u.Reason.StartsWith("2 workloads import the list that contains 'ORDERS_URL'", StringComparison.Ordinal)
                 )
@@ -125,23 +147,27 @@ public sealed class EnvironmentLinkTests
     }
 
     [Theory]
-    [InlineData(0, 0, false, Strength.Unknown)]
-    [InlineData(1, 0, false, Strength.Hard)] // a call that nobody understood may use it
-    [InlineData(0, 1, false, Strength.Hard)] // so may a package
-    [InlineData(0, 0, true, Strength.Hard)] // and it may be the address that was not found
-    public void Code_that_was_understood_and_uses_no_such_value_leaves_the_need_open(
+    [InlineData(0, 0, false, DependencyStrength.Unknown)]
+    [InlineData(1, 0, false, DependencyStrength.Hard)] // a call that nobody understood may use it
+    [InlineData(0, 1, false, DependencyStrength.Hard)] // so may a package
+    [InlineData(0, 0, true, DependencyStrength.Hard)] // and it may be the address that was not found
+    public void A_variable_that_the_analyzed_code_does_not_use_has_unknown_strength(
         int unknownCalls,
         int packagesMissing,
         bool lacksAddress,
-        Strength expected
+        DependencyStrength expected
     )
     {
-        var orders = Orders with { Containers = [Given.Container("orders", "acme/orders:1")] };
-        var front = Given.Workload(
+        var orders = Orders with { Containers = [TestModels.CreateContainer("orders", "acme/orders:1")] };
+        var front = TestModels.CreateWorkload(
             "front",
-            containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", "http://orders"))
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("ORDERS_URL", "http://orders"))
         );
-        var project = Given.Project("Front", ProjectKind.Web, lacksAddress ? [Given.Reads("Elsewhere")] : []);
+        var project = TestModels.CreateProject(
+            "Front",
+            ProjectKind.Web,
+            lacksAddress ? [TestModels.CreateConfiguredDependency("Elsewhere")] : []
+        );
         project = project with
         {
             Load = project.Load with
@@ -151,9 +177,12 @@ public sealed class EnvironmentLinkTests
             },
         };
 
-        var target = Given.Link(Given.Cluster([front, orders], [Given.Service("orders", orders)]), project);
+        var target = TestModels.Link(
+            TestModels.CreateCluster([front, orders], [TestModels.CreateService("orders", orders)]),
+            project
+        );
 
-        Assert.Equal(expected, StrengthOf(target));
+        Assert.Equal(expected, GetStrength(target));
     }
 
     [Theory]
@@ -163,20 +192,22 @@ public sealed class EnvironmentLinkTests
     [InlineData("OTEL_EXPORTER_OTLP_ENDPOINT", false)]
     [InlineData("RedirectUri", false)]
     [InlineData("BrokerUser", false)]
-    public void An_address_whose_value_is_not_known_is_listed_and_lowers_the_coverage(string key, bool isListed)
+    public void An_address_with_an_unknown_value_is_listed_and_lowers_coverage(string key, bool isListed)
     {
-        var target = Link(SettingFactory.Missing(key, "variable 'X' has no default", [Given.At(key)]));
+        var target = LinkWithVariable(
+            SettingFactory.CreateUnknown(key, "variable 'X' has no default", [TestModels.CreateEvidence(key)])
+        );
 
         Assert.Equal(isListed ? [(key, "variable 'X' has no default")] : [], target.Unlinked.Select(u => (u.Text, u.Reason)));
         Assert.Equal(isListed ? 1 : 0, target.Coverage.Endpoints - target.Coverage.EndpointsResolved);
     }
 
     [Fact]
-    public void What_a_manifest_leaves_open_reaches_the_target()
+    public void Unknowns_of_a_manifest_are_copied_to_the_target()
     {
-        var open = new Unknown("k8s:shop/Service/db", "no workload carries the labels", new SourcePosition("db.yaml", 1));
+        var open = new UnknownFact("k8s:shop/Service/db", "no workload carries the labels", new SourcePosition("db.yaml", 1));
 
-        var target = Given.Link(Given.Cluster([Orders]) with { Unknowns = [open] });
+        var target = TestModels.Link(TestModels.CreateCluster([Orders]) with { Unknowns = [open] });
 
         Assert.Equal([open], target.Unknowns);
         Assert.Equal(1, target.Coverage.Values - target.Coverage.ValuesKnown);

@@ -10,35 +10,43 @@ public sealed class HostNameTests
     [InlineData("http://orders.shop.svc")]
     [InlineData("http://orders.shop.svc.cluster.local")]
     [InlineData("http://ORDERS:8080/api")]
-    public void Every_form_of_cluster_DNS_leads_to_the_workload_behind_the_service(string value)
+    public void Every_form_of_cluster_DNS_name_resolves_to_the_workload_behind_the_Service(string value)
     {
-        var orders = Given.Workload("orders");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", value)));
-        var target = Given.Link(Given.Cluster([orders, front], [Given.Service("orders", orders)]));
+        var orders = TestModels.CreateWorkload("orders");
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("ORDERS_URL", value))
+        );
+        var target = TestModels.Link(TestModels.CreateCluster([orders, front], [TestModels.CreateService("orders", orders)]));
 
-        var edge = Assert.Single(target.From(front.Id));
+        var edge = Assert.Single(target.GetDependenciesFrom(front.Id));
         Assert.Equal([orders.Id], edge.Targets);
-        Assert.Equal(Strength.Hard, edge.Strength);
-        Assert.Contains(edge.Evidence, e => e.How == Certainty.Inferred);
+        Assert.Equal(DependencyStrength.Hard, edge.Strength);
+        Assert.Contains(edge.Evidence, e => e.How == EvidenceCertainty.Inferred);
     }
 
     [Theory]
     [InlineData("zipkin.tracing.svc.cluster.local", 1, 0)]
     [InlineData("zipkin.other.svc.cluster.local", 0, 1)]
     [InlineData("zipkin", 0, 0)]
-    public void A_full_name_of_the_cluster_is_a_host_under_any_key_and_a_trace_collector_stops_nothing(
+    public void A_full_cluster_name_is_a_host_under_any_key_and_a_trace_collector_is_not_required(
         string value,
         int edges,
         int unlinked
     )
     {
-        var zipkin = Given.Workload("zipkin", scope: "tracing");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("ZIPKIN", value)));
-        var target = Given.Link(Given.Cluster([zipkin, front], [Given.Service("zipkin", zipkin)]));
+        var zipkin = TestModels.CreateWorkload("zipkin", scope: "tracing");
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("ZIPKIN", value))
+        );
+        var target = TestModels.Link(TestModels.CreateCluster([zipkin, front], [TestModels.CreateService("zipkin", zipkin)]));
 
         Assert.Equal(
             edges,
-            target.From(front.Id).Count(d => d.Strength == Strength.Soft && d.Targets.SequenceEqual([zipkin.Id]))
+            target
+                .GetDependenciesFrom(front.Id)
+                .Count(d => d.Strength == DependencyStrength.Soft && d.Targets.SequenceEqual([zipkin.Id]))
         );
         Assert.Equal((edges, unlinked), (target.Dependencies.Length, target.Unlinked.Length));
     }
@@ -46,22 +54,30 @@ public sealed class HostNameTests
     [Theory]
     [InlineData("postgres://db.acme.io:5432/orders", ComponentKind.Database)]
     [InlineData("https://api.stripe.com/v1", null)]
-    public void An_outside_host_keeps_what_its_clients_take_it_for(string address, ComponentKind? store)
+    public void An_external_host_keeps_the_store_kind_that_its_clients_imply(string address, ComponentKind? store)
     {
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("BACKEND", address)));
-        var host = Given.Link(Given.Cluster([front])).Component("host:" + new Uri(address).Host);
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("BACKEND", address))
+        );
+        var host = TestModels.Link(TestModels.CreateCluster([front])).GetComponent("host:" + new Uri(address).Host);
         Assert.Equal((ComponentKind.ThirdParty, store), (host.Kind, host.StoreBehind));
     }
 
     [Fact]
-    public void A_name_with_nothing_behind_it_is_an_unknown_of_its_target_and_lowers_the_coverage()
+    public void A_name_without_workloads_is_an_unknown_of_its_target_and_lowers_coverage()
     {
-        var unknown = new Unknown(
+        var unknown = new UnknownFact(
             "k8s:shop/Service/orders",
             "no workload carries the labels",
             new SourcePosition("orders.yaml", 3)
         );
-        var target = Given.Link(Given.Cluster([Given.Workload("front")]) with { Unknowns = [unknown] });
+        var target = TestModels.Link(
+            TestModels.CreateCluster([TestModels.CreateWorkload("front")]) with
+            {
+                Unknowns = [unknown],
+            }
+        );
 
         Assert.Equal([unknown], target.Unknowns);
         Assert.Equal((1, 2), (target.Coverage.ValuesKnown, target.Coverage.Values));
@@ -70,113 +86,137 @@ public sealed class HostNameTests
     [Fact]
     public void A_short_name_is_looked_up_in_the_callers_own_namespace()
     {
-        var mine = Given.Workload("cache");
-        var theirs = Given.Workload("cache", scope: "other");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("CACHE_HOST", "cache")));
-        var target = Given.Link(
-            Given.Cluster([mine, theirs, front], [Given.Service("cache", mine), Given.Service("cache", theirs)])
+        var mine = TestModels.CreateWorkload("cache");
+        var theirs = TestModels.CreateWorkload("cache", scope: "other");
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("CACHE_HOST", "cache"))
+        );
+        var target = TestModels.Link(
+            TestModels.CreateCluster(
+                [mine, theirs, front],
+                [TestModels.CreateService("cache", mine), TestModels.CreateService("cache", theirs)]
+            )
         );
 
-        Assert.Equal([mine.Id], Assert.Single(target.From(front.Id)).Targets);
+        Assert.Equal([mine.Id], Assert.Single(target.GetDependenciesFrom(front.Id)).Targets);
     }
 
     [Fact]
-    public void A_pod_name_of_a_stateful_set_leads_to_the_set()
+    public void A_StatefulSet_pod_name_resolves_to_the_StatefulSet()
     {
-        var db = Given.Workload("db", kind: "StatefulSet");
-        var front = Given.Workload(
+        var db = TestModels.CreateWorkload("db", kind: "StatefulSet");
+        var front = TestModels.CreateWorkload(
             "front",
-            containers: Given.Container("front", "acme/front:1", ("DB_URL", "postgres://db-0.db.shop.svc.cluster.local/orders"))
+            containers: TestModels.CreateContainer(
+                "front",
+                "acme/front:1",
+                ("DB_URL", "postgres://db-0.db.shop.svc.cluster.local/orders")
+            )
         );
-        var target = Given.Link(Given.Cluster([db, front], [Given.Service("db", db)]));
+        var target = TestModels.Link(TestModels.CreateCluster([db, front], [TestModels.CreateService("db", db)]));
 
-        Assert.Equal([db.Id], Assert.Single(target.From(front.Id)).Targets);
+        Assert.Equal([db.Id], Assert.Single(target.GetDependenciesFrom(front.Id)).Targets);
     }
 
     [Fact]
     public void A_second_Deployment_adds_redundancy_only_if_the_Service_selects_it()
     {
-        var blue = Given.Workload("orders-blue");
-        var green = Given.Workload("orders-green");
-        var front = Given.Workload(
+        var blue = TestModels.CreateWorkload("orders-blue");
+        var green = TestModels.CreateWorkload("orders-green");
+        var front = TestModels.CreateWorkload(
             "front",
-            containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", "http://orders"))
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("ORDERS_URL", "http://orders"))
         );
 
-        var one = Given.Link(Given.Cluster([blue, green, front], [Given.Service("orders", blue)]));
-        Assert.Equal([blue.Id], Assert.Single(one.From(front.Id)).Targets);
+        var one = TestModels.Link(TestModels.CreateCluster([blue, green, front], [TestModels.CreateService("orders", blue)]));
+        Assert.Equal([blue.Id], Assert.Single(one.GetDependenciesFrom(front.Id)).Targets);
 
-        var both = Given.Link(Given.Cluster([blue, green, front], [Given.Service("orders", blue, green)]));
-        var shared = Assert.Single(Assert.Single(both.From(front.Id)).Targets);
-        Assert.False(both.Component(shared).CanFail);
-        var anyOf = Assert.Single(both.From(shared));
+        var both = TestModels.Link(
+            TestModels.CreateCluster([blue, green, front], [TestModels.CreateService("orders", blue, green)])
+        );
+        var shared = Assert.Single(Assert.Single(both.GetDependenciesFrom(front.Id)).Targets);
+        Assert.False(both.GetComponent(shared).CanFail);
+        var anyOf = Assert.Single(both.GetDependenciesFrom(shared));
         Assert.Equal((2, 1), (anyOf.Targets.Length, anyOf.Needed));
     }
 
     [Fact]
-    public void An_external_name_leads_to_the_outside_host()
+    public void An_ExternalName_resolves_to_the_external_host()
     {
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("PAY_URL", "http://pay")));
-        var pay = Given.Service("pay") with { External = new EndpointAddress("api.stripe.com") };
-        var target = Given.Link(Given.Cluster([front], [pay]));
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("PAY_URL", "http://pay"))
+        );
+        var pay = TestModels.CreateService("pay") with { ExternalAddress = new EndpointAddress("api.stripe.com") };
+        var target = TestModels.Link(TestModels.CreateCluster([front], [pay]));
 
-        Assert.Equal(["host:api.stripe.com"], Assert.Single(target.From(front.Id)).Targets);
-        Assert.Equal(ComponentKind.ThirdParty, target.Component("host:api.stripe.com").Kind);
+        Assert.Equal(["host:api.stripe.com"], Assert.Single(target.GetDependenciesFrom(front.Id)).Targets);
+        Assert.Equal(ComponentKind.ThirdParty, target.GetComponent("host:api.stripe.com").Kind);
     }
 
     [Theory]
     [InlineData("stock.shop.svc.cluster.local")]
     [InlineData("stock")]
     [InlineData("second")]
-    public void An_external_name_is_looked_up_again_in_the_cluster(string external)
+    public void An_ExternalName_is_resolved_again_in_the_cluster(string external)
     {
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("STOCK_URL", "http://first")));
-        var stock = Given.Workload("stock");
-        NameDeclaration[] names =
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("STOCK_URL", "http://first"))
+        );
+        var stock = TestModels.CreateWorkload("stock");
+        HostNameDeclaration[] names =
         [
-            Given.Service("first") with
+            TestModels.CreateService("first") with
             {
-                External = new EndpointAddress(external),
+                ExternalAddress = new EndpointAddress(external),
             },
-            Given.Service("second") with
+            TestModels.CreateService("second") with
             {
-                External = new EndpointAddress("stock.shop.svc"),
+                ExternalAddress = new EndpointAddress("stock.shop.svc"),
             },
-            Given.Service("stock", stock),
+            TestModels.CreateService("stock", stock),
         ];
-        var target = Given.Link(Given.Cluster([front, stock], names));
+        var target = TestModels.Link(TestModels.CreateCluster([front, stock], names));
 
-        Assert.Equal([stock.Id], Assert.Single(target.From(front.Id)).Targets);
-        Assert.Contains("k8s:shop/Service/first", target.Component(stock.Id).Aliases);
+        Assert.Equal([stock.Id], Assert.Single(target.GetDependenciesFrom(front.Id)).Targets);
+        Assert.Contains("k8s:shop/Service/first", target.GetComponent(stock.Id).Aliases);
     }
 
     [Fact]
-    public void External_names_that_lead_to_each_other_lead_nowhere()
+    public void Cyclic_ExternalNames_stay_unresolved()
     {
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("STOCK_URL", "http://first")));
-        NameDeclaration[] names =
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("STOCK_URL", "http://first"))
+        );
+        HostNameDeclaration[] names =
         [
-            Given.Service("first") with
+            TestModels.CreateService("first") with
             {
-                External = new EndpointAddress("second.shop.svc.cluster.local"),
+                ExternalAddress = new EndpointAddress("second.shop.svc.cluster.local"),
             },
-            Given.Service("second") with
+            TestModels.CreateService("second") with
             {
-                External = new EndpointAddress("first.shop.svc.cluster.local"),
+                ExternalAddress = new EndpointAddress("first.shop.svc.cluster.local"),
             },
         ];
-        var target = Given.Link(Given.Cluster([front], names));
+        var target = TestModels.Link(TestModels.CreateCluster([front], names));
 
         Assert.Empty(target.Dependencies);
         Assert.Equal("first", Assert.Single(target.Unlinked).Text);
     }
 
     [Fact]
-    public void A_name_that_nothing_answers_to_is_listed_with_what_is_called_alike()
+    public void An_unresolved_name_is_listed_with_similar_names()
     {
-        var orders = Given.Workload("orders");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", "http://order")));
-        var target = Given.Link(Given.Cluster([orders, front], [Given.Service("orders", orders)]));
+        var orders = TestModels.CreateWorkload("orders");
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("ORDERS_URL", "http://order"))
+        );
+        var target = TestModels.Link(TestModels.CreateCluster([orders, front], [TestModels.CreateService("orders", orders)]));
 
         var missing = Assert.Single(target.Unlinked);
         Assert.Equal("order", missing.Text);
@@ -185,39 +225,48 @@ public sealed class HostNameTests
     }
 
     [Fact]
-    public void Own_public_names_in_variables_prove_no_dependency()
+    public void The_public_names_of_the_system_in_variables_do_not_prove_a_dependency()
     {
-        var front = Given.Workload(
+        var front = TestModels.CreateWorkload(
             "front",
-            containers: Given.Container("front", "acme/front:1", ("SITE_LINK", "https://www.acme-shop.com"))
+            containers: TestModels.CreateContainer("front", "acme/front:1", ("SITE_LINK", "https://www.acme-shop.com"))
         );
-        var target = Given.Link(Given.Cluster([front]));
+        var target = TestModels.Link(TestModels.CreateCluster([front]));
 
-        Assert.All(target.From(front.Id), d => Assert.Equal(Strength.Unknown, d.Strength));
+        Assert.All(target.GetDependenciesFrom(front.Id), d => Assert.Equal(DependencyStrength.Unknown, d.Strength));
     }
 
     [Theory]
     [InlineData("POSTGRES_DB", false)]
     [InlineData("QUEUE_HOST", true)]
-    public void A_bare_word_is_a_host_only_where_the_key_says_so(string key, bool isHost)
+    public void A_single_word_is_a_host_only_if_the_key_indicates_a_host(string key, bool isHost)
     {
-        var orders = Given.Workload("orders");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", (key, "orders")));
-        var target = Given.Link(Given.Cluster([orders, front], [Given.Service("orders", orders)]));
+        var orders = TestModels.CreateWorkload("orders");
+        var front = TestModels.CreateWorkload(
+            "front",
+            containers: TestModels.CreateContainer("front", "acme/front:1", (key, "orders"))
+        );
+        var target = TestModels.Link(TestModels.CreateCluster([orders, front], [TestModels.CreateService("orders", orders)]));
 
-        Assert.Equal(isHost ? 1 : 0, target.From(front.Id).Length);
+        Assert.Equal(isHost ? 1 : 0, target.GetDependenciesFrom(front.Id).Length);
     }
 
     [Fact]
-    public void Telemetry_is_never_needed()
+    public void Telemetry_is_never_a_hard_dependency()
     {
-        var collector = Given.Workload("otel-collector");
-        var front = Given.Workload(
+        var collector = TestModels.CreateWorkload("otel-collector");
+        var front = TestModels.CreateWorkload(
             "front",
-            containers: Given.Container("front", "acme/front:1", ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://otel-collector:4317"))
+            containers: TestModels.CreateContainer(
+                "front",
+                "acme/front:1",
+                ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://otel-collector:4317")
+            )
         );
-        var target = Given.Link(Given.Cluster([collector, front], [Given.Service("otel-collector", collector)]));
+        var target = TestModels.Link(
+            TestModels.CreateCluster([collector, front], [TestModels.CreateService("otel-collector", collector)])
+        );
 
-        Assert.DoesNotContain(target.From(front.Id), d => d.Strength == Strength.Hard);
+        Assert.DoesNotContain(target.GetDependenciesFrom(front.Id), d => d.Strength == DependencyStrength.Hard);
     }
 }

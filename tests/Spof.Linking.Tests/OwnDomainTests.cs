@@ -1,5 +1,5 @@
 using Spof.Model;
-using static Spof.Linking.Tests.Given;
+using static Spof.Linking.Tests.TestModels;
 
 namespace Spof.Linking.Tests;
 
@@ -17,7 +17,7 @@ public sealed class OwnDomainTests
     [InlineData("fines.gov.bc.ca", "api.fines.gov.bc.ca")]
     public void A_host_in_the_domain_of_a_route_has_unknown_redundancy(string served, string called)
     {
-        var host = LinkCall(served, Calls($"https://{called}")).Component("host:" + called);
+        var host = LinkCall(served, CreateUrlDependency($"https://{called}")).GetComponent("host:" + called);
 
         Assert.Equal((ComponentKind.Workload, true), (host.Kind, host.IsInOwnDomain));
         Assert.True(host.Instances.IsUnknown);
@@ -43,17 +43,17 @@ public sealed class OwnDomainTests
     [InlineData("shop.stripe.com", "api.stripe.com")]
     public void A_host_with_another_owner_is_a_third_party(string served, string called)
     {
-        var host = LinkCall(served, Calls($"https://{called}")).Component("host:" + called);
+        var host = LinkCall(served, CreateUrlDependency($"https://{called}")).GetComponent("host:" + called);
 
         Assert.Equal((ComponentKind.ThirdParty, false), (host.Kind, host.IsInOwnDomain));
     }
 
     [Fact]
-    public void A_database_in_the_own_domain_is_a_database()
+    public void A_database_in_a_first_party_domain_is_a_database()
     {
-        var call = Calls("postgres://db.contoso.com") with { Technology = Technology.PostgreSql };
+        var call = CreateUrlDependency("postgres://db.contoso.com") with { Technology = TechnologyIds.PostgreSql };
 
-        var host = LinkCall("shop.contoso.com", call).Component("host:db.contoso.com");
+        var host = LinkCall("shop.contoso.com", call).GetComponent("host:db.contoso.com");
 
         Assert.Equal((ComponentKind.Database, null), (host.Kind, host.StoreBehind));
     }
@@ -61,25 +61,32 @@ public sealed class OwnDomainTests
     [Theory]
     [InlineData("samples/ingress.yaml")]
     [InlineData("tests/ingress.yaml")]
-    public void A_route_of_an_example_or_a_test_shows_no_own_domain(string file)
+    public void A_route_in_an_example_or_test_does_not_define_a_first_party_domain(string file)
     {
-        var host = LinkCall("shop.contoso.com", Calls("https://billing.contoso.com"), file).Component("host:billing.contoso.com");
+        var host = LinkCall("shop.contoso.com", CreateUrlDependency("https://billing.contoso.com"), file)
+            .GetComponent("host:billing.contoso.com");
 
         Assert.Equal(ComponentKind.ThirdParty, host.Kind);
     }
 
     private static DeploymentTarget LinkCall(string served, CodeDependency call, string file = "ingress.yaml")
     {
-        var shop = Workload("shop");
+        var shop = CreateWorkload("shop");
         var route = new RouteDeclaration
         {
             Id = "k8s:shop/Ingress/shop#/",
             Host = served,
             Path = "/",
-            Backends = [new(new("shop"), "shop", IsBackup: false, At())],
+            Backends = [new(new("shop"), "shop", IsBackup: false, CreateEvidence())],
             IsPublic = true,
-            At = At(file: file),
+            At = CreateEvidence(file: file),
         };
-        return Link(Cluster([shop], [Service("shop", shop)]) with { Routes = [route] }, Project("Shop", ProjectKind.Web, call));
+        return Link(
+            CreateCluster([shop], [CreateService("shop", shop)]) with
+            {
+                Routes = [route],
+            },
+            CreateProject("Shop", ProjectKind.Web, call)
+        );
     }
 }

@@ -2,52 +2,62 @@ using Spof.Model;
 
 namespace Spof.Linking.Tests;
 
-/// <summary>What a proxy answers itself beside the routes that it forwards.</summary>
+/// <summary>Tests the endpoints that a proxy serves itself, in addition to the routes that it forwards.</summary>
 public sealed class OwnEndpointTests
 {
-    private static readonly CodeDependency Database = Given.Calls("http://pg") with { Technology = Technology.PostgreSql };
+    private static readonly CodeDependency Database = TestModels.CreateUrlDependency("http://pg") with
+    {
+        Technology = TechnologyIds.PostgreSql,
+    };
 
-    private readonly WorkloadDeclaration _gateway = Given.Workload("gw", 2, containers: Given.Container("gw", "acme/gw:1"));
-    private readonly WorkloadDeclaration _tracking = Given.Workload("tracking");
-    private readonly WorkloadDeclaration _database = Given.Workload("pg", containers: Given.Container("pg", "postgres:17"));
-    private readonly WorkloadDeclaration _caller = Given.Workload(
+    private readonly WorkloadDeclaration _gateway = TestModels.CreateWorkload(
+        "gw",
+        2,
+        containers: TestModels.CreateContainer("gw", "acme/gw:1")
+    );
+    private readonly WorkloadDeclaration _tracking = TestModels.CreateWorkload("tracking");
+    private readonly WorkloadDeclaration _database = TestModels.CreateWorkload(
+        "pg",
+        containers: TestModels.CreateContainer("pg", "postgres:17")
+    );
+    private readonly WorkloadDeclaration _caller = TestModels.CreateWorkload(
         "caller",
-        containers: Given.Container("caller", "acme/caller:1", ("GW_URL", "http://gw"))
+        containers: TestModels.CreateContainer("caller", "acme/caller:1", ("GW_URL", "http://gw"))
     );
 
-    private static CodeProject Gateway(params CodeDependency[] needs) =>
-        Given.Project("Gw", ProjectKind.Web, needs) with
+    private static CodeProject CreateGateway(params CodeDependency[] needs) =>
+        TestModels.CreateProject("Gw", ProjectKind.Web, needs) with
         {
-            OwnEndpoint = Given.At("app.MapGet(\"/quote\", …)", "Program.cs", 7, EvidenceLayer.Code),
+            OwnEndpoint = TestModels.CreateEvidence("app.MapGet(\"/quote\", …)", "Program.cs", 7, EvidenceLayer.Code),
         };
 
-    private TargetDeclaration Public(ExposureKind kind = ExposureKind.LoadBalancer)
+    private TargetDeclaration CreatePublicTarget(ExposureKind kind = ExposureKind.LoadBalancer)
     {
         WorkloadDeclaration[] workloads = [_gateway, _tracking, _database, _caller];
-        NameDeclaration[] names = [.. workloads.Select(w => Given.Service(w.Name, w))];
+        HostNameDeclaration[] names = [.. workloads.Select(w => TestModels.CreateService(w.Name, w))];
         var route = new RouteDeclaration
         {
             Id = _gateway.Id + "#/track",
-            ViaWorkloadId = _gateway.Id,
+            ProxyWorkloadId = _gateway.Id,
             Path = "/track",
-            Backends = [new BackendDeclaration(new EndpointAddress("tracking"), "shop", false, Given.At())],
-            At = Given.At("route track"),
+            Backends = [new BackendDeclaration(new EndpointAddress("tracking"), "shop", false, TestModels.CreateEvidence())],
+            At = TestModels.CreateEvidence("route track"),
         };
         var exposed = kind == ExposureKind.PublishedPort ? route.Id : names[0].Id;
-        return Given.Cluster(workloads, names) with
+        return TestModels.CreateCluster(workloads, names) with
         {
             Routes = [route],
-            Exposures = [new ExposureDeclaration(exposed, kind, exposed, 80, Given.At())],
+            Exposures = [new ExposureDeclaration(exposed, kind, exposed, 80, TestModels.CreateEvidence())],
         };
     }
 
-    private static string[] Needs(DeploymentTarget target, string name)
+    private static string[] GetDependencyNames(DeploymentTarget target, string name)
     {
         var open = new Queue<string>([Assert.Single(target.EntryPoints, e => e.Name == name).ComponentId]);
         var reached = new HashSet<string>();
         while (open.TryDequeue(out var id))
         {
-            foreach (var next in target.From(id).SelectMany(d => d.Targets).Where(reached.Add))
+            foreach (var next in target.GetDependenciesFrom(id).SelectMany(d => d.Targets).Where(reached.Add))
             {
                 open.Enqueue(next);
             }
@@ -65,55 +75,65 @@ public sealed class OwnEndpointTests
     [Theory]
     [InlineData(ExposureKind.LoadBalancer)]
     [InlineData(ExposureKind.PublishedPort)]
-    public void Endpoints_in_the_code_of_a_gateway_are_an_entry_point_beside_its_routes(ExposureKind kind)
+    public void The_endpoints_of_a_gateway_are_an_entry_point_in_addition_to_its_routes(ExposureKind kind)
     {
-        var target = Given.Link(Public(kind), Gateway(Database));
+        var target = TestModels.Link(CreatePublicTarget(kind), CreateGateway(Database));
 
         Assert.Equal(["gw", "gw /track"], target.EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal));
-        Assert.Contains(target.From("code:Gw"), d => d.Targets.Contains(_database.Id));
-        Assert.Equal(["gw", "pg", "tracking"], Needs(target, "gw /track"));
+        Assert.Contains(target.GetDependenciesFrom("code:Gw"), d => d.Targets.Contains(_database.Id));
+        Assert.Equal(["gw", "pg", "tracking"], GetDependencyNames(target, "gw /track"));
     }
 
     [Fact]
-    public void A_gateway_that_only_forwards_has_its_routes_alone() =>
+    public void A_gateway_that_only_forwards_has_only_its_routes_as_entry_points() =>
         Assert.Equal(
             ["gw /track"],
-            Given.Link(Public(), Gateway(Database) with { OwnEndpoint = null }).EntryPoints.Select(e => e.Name)
+            TestModels
+                .Link(CreatePublicTarget(), CreateGateway(Database) with { OwnEndpoint = null })
+                .EntryPoints.Select(e => e.Name)
         );
 
     [Theory]
     [InlineData(ExposureKind.LoadBalancer)]
     [InlineData(ExposureKind.PublishedPort)]
-    public void What_only_its_own_endpoints_need_does_not_stop_what_it_forwards(ExposureKind kind)
+    public void Forwarded_routes_do_not_require_the_dependencies_of_the_gateway_endpoints(ExposureKind kind)
     {
-        var target = Given.Link(Public(kind), Gateway(Database with { IsOfOwnEndpoints = true }));
+        var target = TestModels.Link(CreatePublicTarget(kind), CreateGateway(Database with { IsOfOwnEndpoints = true }));
 
-        Assert.Equal(["gw", "tracking"], Needs(target, "gw /track"));
-        Assert.Equal(["gw", "pg"], Needs(target, "gw own endpoints"));
-        Assert.Equal(["code:Gw#own endpoints"], Assert.Single(target.From(_caller.Id), d => d.Strength == Strength.Hard).Targets);
+        Assert.Equal(["gw", "tracking"], GetDependencyNames(target, "gw /track"));
+        Assert.Equal(["gw", "pg"], GetDependencyNames(target, "gw own endpoints"));
+        Assert.Equal(
+            ["code:Gw#own endpoints"],
+            Assert.Single(target.GetDependenciesFrom(_caller.Id), d => d.Strength == DependencyStrength.Hard).Targets
+        );
     }
 
     [Fact]
-    public void What_the_start_needs_too_is_still_needed_to_start()
+    public void An_endpoint_dependency_that_startup_also_uses_stays_a_startup_dependency()
     {
-        var target = Given.Link(
-            Public(),
-            Gateway(Database with { IsOfOwnEndpoints = true, Phase = Phase.Startup | Phase.Request })
+        var target = TestModels.Link(
+            CreatePublicTarget(),
+            CreateGateway(Database with { IsOfOwnEndpoints = true, Phase = UsagePhases.Startup | UsagePhases.Request })
         );
 
-        Assert.Equal(Phase.Startup, Assert.Single(target.From("code:Gw")).Phase);
+        Assert.Equal(UsagePhases.Startup, Assert.Single(target.GetDependenciesFrom("code:Gw")).Phase);
         Assert.Equal(
-            Phase.Request,
-            Assert.Single(target.From("code:Gw#own endpoints"), d => d.Targets.Contains(_database.Id)).Phase
+            UsagePhases.Request,
+            Assert.Single(target.GetDependenciesFrom("code:Gw#own endpoints"), d => d.Targets.Contains(_database.Id)).Phase
         );
     }
 
     [Theory]
     [InlineData(80, true)]
     [InlineData(9000, false)]
-    public void Static_files_of_a_proxy_are_an_entry_point_beside_its_routes_on_their_port(int port, bool isEntryPoint)
+    public void The_static_files_of_a_proxy_are_an_additional_entry_point_on_their_port(int port, bool isEntryPoint)
     {
-        var target = Given.Link(Public() with { OwnAnswers = [new OwnAnswerDeclaration(_gateway.Id, port)] });
+        var target = TestModels.Link(
+            CreatePublicTarget() with
+            {
+                DirectResponses = [new DirectResponseDeclaration(_gateway.Id, port)],
+            }
+        );
 
         Assert.Equal(
             isEntryPoint ? ["gw", "gw /track"] : ["gw /track"],

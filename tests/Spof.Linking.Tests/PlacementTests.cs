@@ -3,37 +3,37 @@ using Spof.Model;
 
 namespace Spof.Linking.Tests;
 
-/// <summary>min(n, ⌊(n+(d−1)·s)/d⌋) by the design's formula, and the pigeonhole bound ⌈n/d⌉.</summary>
+/// <summary>Tests the design formula min(n, ⌊(n+(d−1)·s)/d⌋) and the pigeonhole bound ⌈n/d⌉.</summary>
 public sealed class PlacementTests
 {
-    private static Placement Zone(int n, ImmutableArray<string> zones, params SpreadDeclaration[] spread) =>
-        Placements
-            .PlacementsOfWorkload(
-                Given.Workload("x", n) with
+    private static Placement GetZonePlacement(int n, ImmutableArray<string> zones, params SpreadDeclaration[] spread) =>
+        PlacementCalculator
+            .CalculatePlacements(
+                TestModels.CreateWorkload("x", n) with
                 {
                     Placement = new PlacementDeclaration { Zones = zones, Spread = [.. spread] },
                 }
             )
-            .Single(p => p.Kind == DomainKind.Zone);
+            .Single(p => p.Kind == FailureDomainKind.Zone);
 
-    private static SpreadDeclaration Hard(int? skew, int? minDomains = null) =>
-        new(DomainKind.Zone, skew, minDomains, true, Given.At());
-
-    [Fact]
-    public void Pinned_to_one_zone_all_instances_share_it() =>
-        Assert.Equal([new DomainShare("domain:zone/a", 3)], Zone(3, ["a"]).Shares);
+    private static SpreadDeclaration CreateHardSpread(int? skew, int? minDomains = null) =>
+        new(FailureDomainKind.Zone, skew, minDomains, true, TestModels.CreateEvidence());
 
     [Fact]
-    public void Spread_evenly_over_named_zones_each_holds_its_share() =>
+    public void Instances_pinned_to_one_zone_all_share_that_zone() =>
+        Assert.Equal([new DomainShare("domain:zone/a", 3)], GetZonePlacement(3, ["a"]).Shares);
+
+    [Fact]
+    public void An_even_spread_gives_each_named_zone_its_share_of_instances() =>
         Assert.Equal(
             [new DomainShare("domain:zone/a", 1), new DomainShare("domain:zone/b", 1), new DomainShare("domain:zone/c", 1)],
-            Zone(3, ["c", "a", "b"], Hard(1)).Shares
+            GetZonePlacement(3, ["c", "a", "b"], CreateHardSpread(1)).Shares
         );
 
     [Fact]
     public void Three_members_over_two_zones_leave_two_in_one_unnamed_zone()
     {
-        var placement = Zone(3, ["a", "b"], Hard(1));
+        var placement = GetZonePlacement(3, ["a", "b"], CreateHardSpread(1));
         Assert.Empty(placement.Shares);
         Assert.Equal((2, 2), (placement.Together.Min, placement.Together.Max));
     }
@@ -44,61 +44,78 @@ public sealed class PlacementTests
     [InlineData(6, 2, 3, 3)]
     [InlineData(2, 1, 3, 1)]
     [InlineData(5, 1, 2, 3)]
-    public void A_declared_minimum_of_domains_bounds_what_one_holds(int n, int skew, int domains, int most) =>
-        Assert.Equal(most, Zone(n, [], Hard(skew, domains)).Together.Max);
+    public void A_declared_minimum_domain_count_limits_the_instances_per_domain(int n, int skew, int domains, int most) =>
+        Assert.Equal(most, GetZonePlacement(n, [], CreateHardSpread(skew, domains)).Together.Max);
 
     [Fact]
-    public void With_the_number_of_domains_unknown_all_may_share_one()
+    public void All_instances_may_share_one_domain_if_the_domain_count_is_unknown()
     {
-        var placement = Zone(3, [], Hard(1));
+        var placement = GetZonePlacement(3, [], CreateHardSpread(1));
         Assert.Equal((1, 3), (placement.Together.Min, placement.Together.Max));
         Assert.NotNull(placement.Together.Reason);
     }
 
     [Fact]
-    public void Required_anti_affinity_allows_one_a_domain() => Assert.Equal(1, Zone(3, [], Hard(null)).Together.Max);
+    public void Required_anti_affinity_allows_one_instance_per_domain() =>
+        Assert.Equal(1, GetZonePlacement(3, [], CreateHardSpread(null)).Together.Max);
 
     [Fact]
-    public void What_is_kept_apart_by_zone_is_kept_apart_by_host()
+    public void Instances_in_different_zones_are_on_different_hosts()
     {
-        var workload = Given.Workload("x", 3) with { Placement = new PlacementDeclaration { Spread = [Hard(null)] } };
-        Assert.Equal(1, Placements.PlacementsOfWorkload(workload).Single(p => p.Kind == DomainKind.Host).Together.Max);
-
-        var byHost = Given.Workload("x", 3) with
+        var workload = TestModels.CreateWorkload("x", 3) with
         {
-            Placement = new PlacementDeclaration { Spread = [Hard(null) with { Kind = DomainKind.Host }] },
+            Placement = new PlacementDeclaration { Spread = [CreateHardSpread(null)] },
         };
-        Assert.Equal(3, Placements.PlacementsOfWorkload(byHost).Single(p => p.Kind == DomainKind.Zone).Together.Max);
+        Assert.Equal(
+            1,
+            PlacementCalculator.CalculatePlacements(workload).Single(p => p.Kind == FailureDomainKind.Host).Together.Max
+        );
+
+        var byHost = TestModels.CreateWorkload("x", 3) with
+        {
+            Placement = new PlacementDeclaration { Spread = [CreateHardSpread(null) with { Kind = FailureDomainKind.Host }] },
+        };
+        Assert.Equal(
+            3,
+            PlacementCalculator.CalculatePlacements(byHost).Single(p => p.Kind == FailureDomainKind.Zone).Together.Max
+        );
     }
 
     [Fact]
     public void A_preferred_rule_guarantees_nothing() =>
-        Assert.Equal(3, Zone(3, [], new SpreadDeclaration(DomainKind.Zone, 1, 3, IsHard: false, Given.At())).Together.Max);
+        Assert.Equal(
+            3,
+            GetZonePlacement(
+                3,
+                [],
+                new SpreadDeclaration(FailureDomainKind.Zone, 1, 3, IsHard: false, TestModels.CreateEvidence())
+            ).Together.Max
+        );
 
     [Fact]
-    public void A_zone_lies_in_the_region_that_the_workload_is_pinned_to()
+    public void A_zone_belongs_to_the_region_that_the_workload_is_pinned_to()
     {
-        var workload = Given.Workload("x", 2) with
+        var workload = TestModels.CreateWorkload("x", 2) with
         {
             Placement = new PlacementDeclaration { Zones = ["a"], Regions = ["r"] },
         };
-        var target = Given.Link(Given.Cluster([workload]));
+        var target = TestModels.Link(TestModels.CreateCluster([workload]));
 
         Assert.Equal("domain:region/r", target.Domains.Single(d => d.Id == "domain:zone/a").ParentId);
     }
 
     [Fact]
-    public void What_holds_all_instances_on_one_host_places_them_together_for_certain()
+    public void Instances_bound_to_one_host_are_certainly_colocated()
     {
-        var claim = Given.At("accessModes: ReadWriteOnce");
-        var host = Placements.PlacementsOfWorkload(
-            Given.Workload("orders", 3) with
+        var claim = TestModels.CreateEvidence("accessModes: ReadWriteOnce");
+        var host = PlacementCalculator.CalculatePlacements(
+            TestModels.CreateWorkload("orders", 3) with
             {
-                Placement = new PlacementDeclaration { OneHost = claim },
+                Placement = new PlacementDeclaration { SingleHostConstraint = claim },
             }
         )[0];
 
-        Assert.Equal((DomainKind.Host, Count.Exactly(3)), (host.Kind, host.Together));
+        Assert.Equal((FailureDomainKind.Host, Count.FromExact(3)), (host.Kind, host.Together));
         Assert.Equal([claim], host.Evidence);
     }
 }

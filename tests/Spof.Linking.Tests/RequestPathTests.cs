@@ -16,11 +16,11 @@ public sealed class RequestPathTests
     [InlineData(@"~* \.php$", "", false)]
     [InlineData("/(orders|track)/", "", false)]
     [InlineData("/track$", "track", false)]
-    public void The_fixed_start_of_a_path_is_read_in_the_language_of_each_proxy(string? pattern, string start, bool takesAll)
+    public void The_literal_prefix_of_a_path_is_parsed_in_the_syntax_of_each_proxy(string? pattern, string start, bool takesAll)
     {
         var path = RequestPath.FromPattern(pattern);
 
-        Assert.Equal((start, takesAll), (path.Start, path.TakesAll));
+        Assert.Equal((start, takesAll), (path.Prefix, path.MatchesAllUnderPrefix));
     }
 
     [Theory]
@@ -30,6 +30,6 @@ public sealed class RequestPathTests
     [InlineData("/track", "/tracking", false)]
     [InlineData("/track*", "/tracking", true)]
     [InlineData("/track/old", "/track", false)]
-    public void A_path_covers_what_is_below_it(string one, string other, bool covers) =>
+    public void A_path_covers_its_subpaths(string one, string other, bool covers) =>
         Assert.Equal(covers, RequestPath.FromPattern(one).Covers(RequestPath.FromPattern(other)));
 }

@@ -14,8 +14,8 @@ public sealed class RouteIndexTests
     [InlineData("GET /ships/{}", "GET /api/ships/{id}", "GET /v2/ships/{name}")]
     [InlineData("POST /ships", "POST /api/ships")]
     [InlineData("DELETE /tides", "ANY /tides")]
-    public void A_call_means_the_routes_whose_end_has_most_of_its_words(string call, params string[] routes) =>
-        Assert.Equal(routes, Routes.GroupsFor(call));
+    public void A_call_matches_the_routes_whose_suffix_has_most_of_its_segments(string call, params string[] routes) =>
+        Assert.Equal(routes, Routes.FindMatchingGroups(call));
 
     [Theory]
     [InlineData("PUT /api/ships")]
@@ -23,5 +23,6 @@ public sealed class RouteIndexTests
     [InlineData("GET /about")]
     [InlineData("GET /")]
     [InlineData(null)]
-    public void Another_method_a_longer_path_and_holes_alone_mean_none(string? call) => Assert.Empty(Routes.GroupsFor(call));
+    public void A_different_method_a_longer_path_or_only_placeholders_match_no_route(string? call) =>
+        Assert.Empty(Routes.FindMatchingGroups(call));
 }

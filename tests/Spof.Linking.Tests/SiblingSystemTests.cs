@@ -2,25 +2,25 @@ using Spof.Model;
 
 namespace Spof.Linking.Tests;
 
-/// <summary>Systems side by side in one repository, with the same names.</summary>
+/// <summary>Tests sibling systems in one repository that use the same names.</summary>
 public sealed class SiblingSystemTests
 {
-    private static CodeProject Orders(string system) =>
-        Given.Project("Orders") with
+    private static CodeProject CreateOrdersProject(string system) =>
+        TestModels.CreateProject("Orders") with
         {
             Id = $"code:{system}/src/Orders/Orders",
             Path = $"{system}/src/Orders/Orders.csproj",
         };
 
-    private static TargetDeclaration Cluster(string system, BuildDeclaration? build = null) =>
-        Given.Cluster([
-            Given.Workload(
+    private static TargetDeclaration CreateCluster(string system, BuildDeclaration? build = null) =>
+        TestModels.CreateCluster([
+            TestModels.CreateWorkload(
                 "orders",
                 containers: new ContainerDeclaration
                 {
                     Name = "orders",
                     Image = "shop/orders:1",
-                    ImageAt = Given.At("image: shop/orders:1", system + "/deploy/orders.yaml"),
+                    ImageAt = TestModels.CreateEvidence("image: shop/orders:1", system + "/deploy/orders.yaml"),
                     Build = build,
                 }
             ),
@@ -30,10 +30,17 @@ public sealed class SiblingSystemTests
             Name = system,
         };
 
-    private static BuildDeclaration Build(string system) =>
-        new(system, system + "/src/Orders/Dockerfile", "Orders", [], Given.At("build: .", system + "/compose.yaml"), null);
+    private static BuildDeclaration CreateBuild(string system) =>
+        new(
+            system,
+            system + "/src/Orders/Dockerfile",
+            "Orders",
+            [],
+            TestModels.CreateEvidence("build: .", system + "/compose.yaml"),
+            null
+        );
 
-    private static string[] RunIn(SystemModel system) =>
+    private static string[] GetDeployedProjects(SystemModel system) =>
         [.. system.Targets.Select(t => t.Name + " " + string.Join(' ', t.Components.SelectMany(c => c.Projects)))];
 
     private static SystemModel Link(CodeProject[] projects, params TargetDeclaration[] targets) =>
@@ -47,26 +54,34 @@ public sealed class SiblingSystemTests
     public void A_workload_runs_the_project_of_its_own_system() =>
         Assert.Equal(
             ["one code:one/src/Orders/Orders", "two code:two/src/Orders/Orders"],
-            RunIn(Link([Orders("one"), Orders("two")], Cluster("one"), Cluster("two")))
+            GetDeployedProjects(
+                Link([CreateOrdersProject("one"), CreateOrdersProject("two")], CreateCluster("one"), CreateCluster("two"))
+            )
         );
 
     [Fact]
-    public void An_entry_assembly_names_the_project_of_the_system_that_builds_it() =>
+    public void An_entry_assembly_resolves_to_the_project_of_the_system_that_builds_it() =>
         Assert.Equal(
             ["one code:one/src/Orders/Orders", "two code:two/src/Orders/Orders"],
-            RunIn(Link([Orders("one"), Orders("two")], Cluster("one", Build("one")), Cluster("two", Build("two"))))
+            GetDeployedProjects(
+                Link(
+                    [CreateOrdersProject("one"), CreateOrdersProject("two")],
+                    CreateCluster("one", CreateBuild("one")),
+                    CreateCluster("two", CreateBuild("two"))
+                )
+            )
         );
 
     [Fact]
-    public void A_build_of_the_same_image_counts_for_its_own_system()
+    public void A_build_of_the_same_image_applies_to_its_own_system()
     {
-        var composeOfTwo = Cluster("two", Build("two")) with
+        var composeOfTwo = CreateCluster("two", CreateBuild("two")) with
         {
             Id = "compose:two",
             Name = "compose of two",
             Kind = TargetKind.Compose,
         };
-        var composeOfOne = Cluster("one", Build("one")) with
+        var composeOfOne = CreateCluster("one", CreateBuild("one")) with
         {
             Id = "compose:one",
             Name = "compose of one",
@@ -74,18 +89,29 @@ public sealed class SiblingSystemTests
         };
         Assert.Equal(
             ["one code:one/src/Orders/Orders", "two code:two/src/Orders/Orders"],
-            RunIn(Link([Orders("one"), Orders("two")], composeOfTwo, composeOfOne, Cluster("one"), Cluster("two")))[..2]
+            GetDeployedProjects(
+                Link(
+                    [CreateOrdersProject("one"), CreateOrdersProject("two")],
+                    composeOfTwo,
+                    composeOfOne,
+                    CreateCluster("one"),
+                    CreateCluster("two")
+                )
+            )[..2]
         );
     }
 
     [Fact]
-    public void Between_two_equally_near_projects_of_one_name_none_is_taken() =>
-        Assert.Equal(["elsewhere "], RunIn(Link([Orders("one"), Orders("two")], Cluster("elsewhere"))));
+    public void Neither_of_two_equally_near_projects_with_the_same_name_is_linked() =>
+        Assert.Equal(
+            ["elsewhere "],
+            GetDeployedProjects(Link([CreateOrdersProject("one"), CreateOrdersProject("two")], CreateCluster("elsewhere")))
+        );
 
     [Fact]
-    public void Calls_that_could_not_be_understood_count_as_endpoints_where_their_project_runs()
+    public void Unresolved_calls_count_as_endpoints_in_the_target_that_runs_their_project()
     {
-        var library = Given.Project("Library", ProjectKind.Library) with
+        var library = TestModels.CreateProject("Library", ProjectKind.Library) with
         {
             Load = new LoadQuality
             {
@@ -94,19 +120,23 @@ public sealed class SiblingSystemTests
                 MatchedByName = 1,
             },
         };
-        var one = Orders("one") with
+        var one = CreateOrdersProject("one") with
         {
             Load = new LoadQuality { Candidates = 4, Bound = 3 },
             References = [library.Path],
         };
-        var system = Link([one, Orders("two"), library], Cluster("one"), Cluster("two"));
+        var system = Link([one, CreateOrdersProject("two"), library], CreateCluster("one"), CreateCluster("two"));
         Assert.Equal([(0, 3), (0, 0)], system.Targets.Select(t => (t.Coverage.EndpointsResolved, t.Coverage.Endpoints)));
     }
 
     [Fact]
-    public void A_project_that_the_other_system_runs_is_not_missing_in_this_one()
+    public void A_project_that_a_sibling_system_runs_is_not_reported_as_missing()
     {
-        var system = Link([Orders("one"), Orders("two"), Given.Project("Lonely")], Cluster("one"), Cluster("two"));
+        var system = Link(
+            [CreateOrdersProject("one"), CreateOrdersProject("two"), TestModels.CreateProject("Lonely")],
+            CreateCluster("one"),
+            CreateCluster("two")
+        );
         Assert.All(system.Targets, t => Assert.Equal(["Lonely"], t.Unlinked.Select(u => u.Text)));
     }
 }

@@ -2,7 +2,9 @@ using Spof.Model;
 
 namespace Spof.Linking.Tests;
 
-/// <summary>The user names the routes that earn money; they stand before the rest, whatever else needs the same.</summary>
+/// <summary>
+/// Verifies that business-critical routes named in the settings rank first, even if other routes have the same dependencies.
+/// </summary>
 public sealed class StatedRouteTests
 {
     [Theory]
@@ -10,10 +12,10 @@ public sealed class StatedRouteTests
     [InlineData("/orders", "buying 0 [GET /orders, POST /orders], front 1 [GET /orders/{id}]")]
     [InlineData("/orders*", "buying 0 [GET /orders, GET /orders/{id}, POST /orders]")]
     [InlineData("/basket", "front 1 []")]
-    public void By_a_path_or_by_method_and_path(string path, string expected)
+    public void A_configured_route_is_matched_by_path_or_by_method_and_path(string path, string expected)
     {
-        var front = Given.Workload("front");
-        var project = Given.Project("Front") with
+        var front = TestModels.CreateWorkload("front");
+        var project = TestModels.CreateProject("Front") with
         {
             Entries =
             [
@@ -31,7 +33,7 @@ public sealed class StatedRouteTests
             EntryPoints = [new EntryPointSetting("buying", "front", path, 0, null, null, new SourcePosition("spof.yml", 3))],
         };
 
-        var target = Given.Link(settings, Given.Cluster([front]), project);
+        var target = TestModels.Link(settings, TestModels.CreateCluster([front]), project);
         Assert.Equal(
             expected,
             string.Join(", ", target.EntryPoints.Select(e => $"{e.Name} {e.Tier} [{string.Join(", ", e.Routes)}]"))

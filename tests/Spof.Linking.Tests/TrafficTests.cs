@@ -4,19 +4,24 @@ namespace Spof.Linking.Tests;
 
 public sealed class TrafficTests
 {
-    private static readonly WorkloadDeclaration Orders = Given.Workload("orders");
+    private static readonly WorkloadDeclaration Orders = TestModels.CreateWorkload("orders");
 
-    private static TrafficDeclaration Allowed(WorkloadDeclaration from, WorkloadDeclaration to) =>
-        new(from.Id, to.Id, Given.At($"NetworkPolicy p lets {from.Name} call {to.Name}", "policy.yaml", 8));
+    private static TrafficDeclaration CreateAllowedTraffic(WorkloadDeclaration from, WorkloadDeclaration to) =>
+        new(from.Id, to.Id, TestModels.CreateEvidence($"NetworkPolicy p lets {from.Name} call {to.Name}", "policy.yaml", 8));
 
     [Fact]
     public void Allowed_traffic_alone_is_an_inferred_edge_of_unknown_strength()
     {
-        var web = Given.Workload("web");
-        var target = Given.Link(Given.Cluster([web, Orders]) with { Traffic = [Allowed(web, Orders)] });
+        var web = TestModels.CreateWorkload("web");
+        var target = TestModels.Link(
+            TestModels.CreateCluster([web, Orders]) with
+            {
+                AllowedTraffic = [CreateAllowedTraffic(web, Orders)],
+            }
+        );
 
-        var edge = Assert.Single(target.From(web.Id));
-        Assert.Equal((Strength.Unknown, Certainty.Inferred), (edge.Strength, Assert.Single(edge.Evidence).How));
+        var edge = Assert.Single(target.GetDependenciesFrom(web.Id));
+        Assert.Equal((DependencyStrength.Unknown, EvidenceCertainty.Inferred), (edge.Strength, Assert.Single(edge.Evidence).How));
         Assert.Equal(
             "NetworkPolicy p lets web call orders, which does not prove a dependency",
             Assert.Single(edge.Unknowns).Reason
@@ -24,75 +29,92 @@ public sealed class TrafficTests
     }
 
     [Fact]
-    public void An_edge_that_something_else_shows_stays_as_it_is()
+    public void Allowed_traffic_does_not_change_an_edge_that_has_other_evidence()
     {
-        var web = Given.Workload("web", containers: Given.Container("web", "acme/web:1", ("ORDERS_URL", "http://orders")));
-        var target = Given.Link(
-            Given.Cluster([web, Orders], [Given.Service("orders", Orders)]) with
+        var web = TestModels.CreateWorkload(
+            "web",
+            containers: TestModels.CreateContainer("web", "acme/web:1", ("ORDERS_URL", "http://orders"))
+        );
+        var target = TestModels.Link(
+            TestModels.CreateCluster([web, Orders], [TestModels.CreateService("orders", Orders)]) with
             {
-                Traffic = [Allowed(web, Orders)],
+                AllowedTraffic = [CreateAllowedTraffic(web, Orders)],
             }
         );
 
-        Assert.Equal(["ORDERS_URL"], Assert.Single(target.From(web.Id)).Evidence.Select(e => e.Text));
+        Assert.Equal(["ORDERS_URL"], Assert.Single(target.GetDependenciesFrom(web.Id)).Evidence.Select(e => e.Text));
     }
 
     [Fact]
-    public void The_other_direction_is_another_edge()
+    public void Traffic_in_the_opposite_direction_is_a_separate_edge()
     {
-        var web = Given.Workload("web", containers: Given.Container("web", "acme/web:1", ("ORDERS_URL", "http://orders")));
-        var target = Given.Link(
-            Given.Cluster([web, Orders], [Given.Service("orders", Orders)]) with
+        var web = TestModels.CreateWorkload(
+            "web",
+            containers: TestModels.CreateContainer("web", "acme/web:1", ("ORDERS_URL", "http://orders"))
+        );
+        var target = TestModels.Link(
+            TestModels.CreateCluster([web, Orders], [TestModels.CreateService("orders", Orders)]) with
             {
-                Traffic = [Allowed(Orders, web)],
+                AllowedTraffic = [CreateAllowedTraffic(Orders, web)],
             }
         );
 
-        Assert.Equal(Strength.Unknown, Assert.Single(target.From(Orders.Id)).Strength);
+        Assert.Equal(DependencyStrength.Unknown, Assert.Single(target.GetDependenciesFrom(Orders.Id)).Strength);
     }
 
     [Fact]
-    public void One_of_several_workloads_behind_a_name_is_not_needed_by_itself()
+    public void One_of_several_workloads_behind_a_name_is_not_required_individually()
     {
-        var web = Given.Workload("web", containers: Given.Container("web", "acme/web:1", ("ORDERS_URL", "http://orders")));
-        var other = Given.Workload("orders-green");
-        var target = Given.Link(
-            Given.Cluster([web, Orders, other], [Given.Service("orders", Orders, other)]) with
+        var web = TestModels.CreateWorkload(
+            "web",
+            containers: TestModels.CreateContainer("web", "acme/web:1", ("ORDERS_URL", "http://orders"))
+        );
+        var other = TestModels.CreateWorkload("orders-green");
+        var target = TestModels.Link(
+            TestModels.CreateCluster([web, Orders, other], [TestModels.CreateService("orders", Orders, other)]) with
             {
-                Traffic = [Allowed(web, Orders), Allowed(web, other)],
+                AllowedTraffic = [CreateAllowedTraffic(web, Orders), CreateAllowedTraffic(web, other)],
             }
         );
 
-        Assert.Equal(["k8s:shop/Service/orders"], Assert.Single(target.From(web.Id)).Targets);
+        Assert.Equal(["k8s:shop/Service/orders"], Assert.Single(target.GetDependenciesFrom(web.Id)).Targets);
     }
 
     [Fact]
-    public void A_proxy_that_forwards_to_a_backend_is_not_stopped_by_it()
+    public void A_proxy_does_not_fail_with_the_backend_that_it_forwards_to()
     {
-        var edge = Given.Workload("edge", containers: Given.Container("edge", "nginx:1"));
+        var edge = TestModels.CreateWorkload("edge", containers: TestModels.CreateContainer("edge", "nginx:1"));
         var route = new RouteDeclaration
         {
             Id = edge.Id + "#/orders",
-            ViaWorkloadId = edge.Id,
+            ProxyWorkloadId = edge.Id,
             Path = "/orders",
-            Backends = [new BackendDeclaration(new EndpointAddress("orders"), "shop", false, Given.At("proxy_pass"))],
-            At = Given.At("location /orders"),
+            Backends =
+            [
+                new BackendDeclaration(new EndpointAddress("orders"), "shop", false, TestModels.CreateEvidence("proxy_pass")),
+            ],
+            At = TestModels.CreateEvidence("location /orders"),
         };
-        var target = Given.Link(
-            Given.Cluster([edge, Orders], [Given.Service("orders", Orders)]) with
+        var target = TestModels.Link(
+            TestModels.CreateCluster([edge, Orders], [TestModels.CreateService("orders", Orders)]) with
             {
                 Routes = [route],
-                Traffic = [Allowed(edge, Orders)],
+                AllowedTraffic = [CreateAllowedTraffic(edge, Orders)],
             }
         );
 
-        Assert.Empty(target.From(edge.Id));
+        Assert.Empty(target.GetDependenciesFrom(edge.Id));
     }
 
     [Fact]
-    public void Traffic_of_a_workload_that_does_not_run_is_left_out()
+    public void Traffic_of_a_workload_that_does_not_run_is_ignored()
     {
-        var target = Given.Link(Given.Cluster([Orders]) with { Traffic = [Allowed(Given.Workload("web"), Orders)] });
+        var target = TestModels.Link(
+            TestModels.CreateCluster([Orders]) with
+            {
+                AllowedTraffic = [CreateAllowedTraffic(TestModels.CreateWorkload("web"), Orders)],
+            }
+        );
 
         Assert.Empty(target.Dependencies);
     }

@@ -16,6 +16,11 @@ public sealed class DisruptionBudgetTests
     [InlineData(false, "1", 1, 1, false)]
     [InlineData(false, "1%", 3, 3, false)]
     [InlineData(true, "{{ min }}", 1, 1, false)]
-    public void A_budget_blocks_when_not_one_instance_may_go(bool isLeast, string value, int least, int most, bool blocks) =>
-        Assert.Equal(blocks, new DisruptionBudget(isLeast, value, At).LetsNoneGo(new Count(least, most)));
+    public void A_disruption_budget_blocks_eviction_if_it_allows_no_unavailable_instance(
+        bool isLeast,
+        string value,
+        int least,
+        int most,
+        bool blocks
+    ) => Assert.Equal(blocks, new DisruptionBudget(isLeast, value, At).IsBlockingAllEvictions(new Count(least, most)));
 }

@@ -14,8 +14,8 @@ public sealed class DowntimeTests
     [InlineData(2628, "about 40 hours")]
     [InlineData(2800, "about 2 days")]
     [InlineData(8300, "about 6 days")]
-    public void What_nobody_has_measured_has_one_digit(double minutes, string text) =>
-        Assert.Equal(text, Downtime.Text(minutes, isStated: false));
+    public void An_estimated_downtime_has_one_significant_digit(double minutes, string text) =>
+        Assert.Equal(text, DowntimeFormatter.Format(minutes, isUserSpecified: false));
 
     [Theory]
     [InlineData(0.5, "30 seconds")]
@@ -24,6 +24,6 @@ public sealed class DowntimeTests
     [InlineData(60, "1 hour")]
     [InlineData(262.8, "4.4 hours")]
     [InlineData(7884, "131 hours")]
-    public void What_the_user_states_has_two(double minutes, string text) =>
-        Assert.Equal(text, Downtime.Text(minutes, isStated: true));
+    public void A_downtime_from_configured_figures_has_two_significant_digits(double minutes, string text) =>
+        Assert.Equal(text, DowntimeFormatter.Format(minutes, isUserSpecified: true));
 }

@@ -10,7 +10,7 @@ public sealed class EditDistanceTests
     [InlineData("flaw", "lawn", 2)]
     public void Distance_is_the_least_number_of_edits_in_both_directions(string a, string b, int distance)
     {
-        Assert.Equal(distance, EditDistance.Between(a, b));
-        Assert.Equal(distance, EditDistance.Between(b, a));
+        Assert.Equal(distance, EditDistance.Compute(a, b));
+        Assert.Equal(distance, EditDistance.Compute(b, a));
     }
 }

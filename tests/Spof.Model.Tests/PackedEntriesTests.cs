@@ -12,19 +12,19 @@ public sealed class PackedEntriesTests
         EvidenceLayer.Code,
         new("src/Program.cs", 300, 9),
         "app.MapGet(\"/größen\", Sizes);",
-        Certainty.Inferred
+        EvidenceCertainty.Inferred
     );
     private static readonly Evidence Call = new(
         EvidenceLayer.Config,
         new("src/Sizes.cs", 7, 200),
         "await store.ReadAsync();",
-        Certainty.Resolved
+        EvidenceCertainty.Resolved
     );
 
-    private static readonly EntryNeed Need = new(
+    private static readonly ProgramEntryDependency Need = new(
         "code:Shop/Sizes",
-        NeedLevel.Unknown,
-        Access.Write,
+        DependencyImpact.Unknown,
+        AccessModes.Write,
         "a setting decides",
         [Mapping, Call]
     )
@@ -46,14 +46,19 @@ public sealed class PackedEntriesTests
         When = [new("Sizes:Enabled", ["true"], IsOneOf: true)],
     };
 
-    private static ImmutableArray<ProgramEntry> Kept(params ImmutableArray<ProgramEntry> entries) =>
-        CodeModelJson.Read<ProgramWork>(new MemoryStream(CodeModelJson.ToBytes(new ProgramWork { Entries = entries }))).Entries;
+    private static ImmutableArray<ProgramEntry> RoundTrip(params ImmutableArray<ProgramEntry> entries) =>
+        CodeModelJson
+            .Read<ProgramAnalysisResult>(new MemoryStream(CodeModelJson.ToBytes(new ProgramAnalysisResult { Entries = entries })))
+            .Entries;
 
-    private static string Json(ImmutableArray<ProgramEntry> entries) =>
-        JsonSerializer.Serialize(new ProgramWork { Entries = entries }, SpofJson.Compact.TypeInfo<ProgramWork>());
+    private static string ToJson(ImmutableArray<ProgramEntry> entries) =>
+        JsonSerializer.Serialize(
+            new ProgramAnalysisResult { Entries = entries },
+            SpofJson.CompactOptions.GetJsonTypeInfo<ProgramAnalysisResult>()
+        );
 
     [Fact]
-    public void Entries_come_back_from_the_cache_as_a_result_file_shows_them()
+    public void Cached_entries_serialize_to_the_same_JSON_as_the_originals()
     {
         ImmutableArray<ProgramEntry> entries =
         [
@@ -61,19 +66,19 @@ public sealed class PackedEntriesTests
             new(
                 EntryKind.Route,
                 "GET /",
-                [new("code:Shop/Sizes", NeedLevel.Hard, Access.Both, null, [Call]), Need],
+                [new("code:Shop/Sizes", DependencyImpact.Hard, AccessModes.Both, null, [Call]), Need],
                 null,
                 [new("needs", "too much")]
             ),
             Entry,
         ];
 
-        Assert.Equal(Json(entries), Json(Kept(entries)));
+        Assert.Equal(ToJson(entries), ToJson(RoundTrip(entries)));
     }
 
-    /// <summary>Else a new member would be lost in the cache, and the test above would not notice.</summary>
+    /// <summary>Otherwise, the cache could lose a new member without failing the previous test.</summary>
     [Fact]
-    public void The_example_sets_every_member_that_is_written()
+    public void The_example_sets_every_serialized_member()
     {
         foreach (var part in new object[] { Entry, Need, Need.When!, Entry.Unknowns[0], Call, Call.At })
         {
@@ -89,18 +94,18 @@ public sealed class PackedEntriesTests
     }
 
     [Fact]
-    public void A_hop_that_many_chains_pass_is_kept_once()
+    public void A_hop_shared_by_many_chains_is_stored_once()
     {
-        var kept = Kept(Entry, Entry with { Name = "job Colours" });
+        var kept = RoundTrip(Entry, Entry with { Name = "job Colours" });
 
         Assert.Same(kept[0].At, kept[1].Needs[0].Chain[0]);
     }
 
     [Fact]
-    public void A_line_that_was_cut_in_the_middle_of_a_sign_is_kept() =>
+    public void A_line_truncated_inside_a_surrogate_pair_is_stored() =>
         Assert.StartsWith(
             "Ship",
-            Kept(Entry with { At = Call with { Text = "Ship\ud83d…" } })[0].At!.Text,
+            RoundTrip(Entry with { At = Call with { Text = "Ship\ud83d…" } })[0].At!.Text,
             StringComparison.Ordinal
         );
 }

@@ -22,7 +22,7 @@ public sealed class SettingFactoryTests
         Assert.Equal([new("pg1", 5432, Database: "orders"), new("pg2", 5432, Database: "orders")], setting.Endpoints);
         Assert.Equal(["targetSessionAttributes=primary"], setting.Options);
         Assert.Equal("pg1:5432 (database orders), pg2:5432 (database orders) [targetSessionAttributes=primary]", setting.Display);
-        Assert.Null(setting.Plain);
+        Assert.Null(setting.NonSecretValue);
         Assert.Equal(At, setting.Evidence);
     }
 
@@ -32,7 +32,7 @@ public sealed class SettingFactoryTests
     [InlineData("Payments", "https://api.stripe.com/v1", "https://api.stripe.com/v1")]
     [InlineData("REDIS", "cache:6379", "cache:6379")]
     [InlineData("ZIPKIN", "zipkin.jaeger.svc.cluster.local", "zipkin.jaeger.svc.cluster.local")]
-    public void Endpoints_are_read_by_form_and_bare_hosts_by_key(string key, string raw, string expected) =>
+    public void Endpoints_are_recognized_by_format_and_plain_host_names_by_key(string key, string raw, string expected) =>
         Assert.Equal(expected, Assert.Single(SettingFactory.Create(key, raw, At).Endpoints).ToString());
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class SettingFactoryTests
     public void Plain_text_is_kept_only_when_harmless(string key, string raw, string? plain, string display)
     {
         var setting = SettingFactory.Create(key, raw, At);
-        Assert.Equal(plain, setting.Plain);
+        Assert.Equal(plain, setting.NonSecretValue);
         Assert.Equal(display, setting.Display);
     }
 
@@ -72,12 +72,12 @@ public sealed class SettingFactoryTests
     {
         var setting = SettingFactory.Create("url", "postgres://u:p@pg:5432/orders", At, isSecret: true);
         Assert.Equal(new EndpointAddress("pg", 5432, "postgres", null, "orders"), Assert.Single(setting.Endpoints));
-        Assert.Null(SettingFactory.Create("name", "orders", At, isSecret: true).Plain);
+        Assert.Null(SettingFactory.Create("name", "orders", At, isSecret: true).NonSecretValue);
     }
 
     [Fact]
-    public void A_missing_value_says_why() =>
-        Assert.Equal("not in the repository", SettingFactory.Missing("A", "not in the repository", At).UnknownReason);
+    public void A_missing_value_has_a_reason() =>
+        Assert.Equal("not in the repository", SettingFactory.CreateUnknown("A", "not in the repository", At).UnknownReason);
 
     public static TheoryData<string, bool> Passwords =>
         new()
@@ -124,20 +124,20 @@ public sealed class SettingFactoryTests
         {
             foreach (var key in keys)
             {
-                AssertFree(SettingFactory.Create(key, value, At), password, value);
-                AssertFree(SettingFactory.Create(key, value, At, isSecret: true), password, value);
+                AssertContainsNoPassword(SettingFactory.Create(key, value, At), password, value);
+                AssertContainsNoPassword(SettingFactory.Create(key, value, At, isSecret: true), password, value);
             }
         }
 
         foreach (var key in new[] { "DB_PASSWORD", "Jwt:Key", "ApiKey", "CLIENT_SECRET", "Pwd", "passphrase" })
         {
-            AssertFree(SettingFactory.Create(key, password, At), password, key);
+            AssertContainsNoPassword(SettingFactory.Create(key, password, At), password, key);
         }
     }
 
-    private static void AssertFree(Setting setting, string password, string value)
+    private static void AssertContainsNoPassword(Setting setting, string password, string value)
     {
-        foreach (var text in Strings(setting))
+        foreach (var text in GetAllStrings(setting))
         {
             Assert.False(
                 text.Contains(password, StringComparison.OrdinalIgnoreCase),
@@ -147,16 +147,16 @@ public sealed class SettingFactoryTests
         }
     }
 
-    private static IEnumerable<string> Strings(object? value) =>
+    private static IEnumerable<string> GetAllStrings(object? value) =>
         value switch
         {
             null => [],
             string text => [text],
-            IEnumerable items => items.Cast<object?>().SelectMany(Strings),
+            IEnumerable items => items.Cast<object?>().SelectMany(GetAllStrings),
             _ when value.GetType().Namespace == typeof(Setting).Namespace && !value.GetType().IsEnum => value
                 .GetType()
                 .GetProperties(BindingFlags.Public | BindingFlags.Instance)
-                .SelectMany(p => Strings(p.GetValue(value)))
+                .SelectMany(p => GetAllStrings(p.GetValue(value)))
                 .Append(value.ToString()!),
             _ => [],
         };

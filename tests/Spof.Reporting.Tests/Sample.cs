@@ -8,20 +8,25 @@ internal static class Sample
     public const string Checkout = "k8s:shop/Deployment/checkout";
     private const string Catalogue = "k8s:shop/Deployment/catalogue";
 
-    public static Component Workload(string name) =>
+    public static Component CreateWorkload(string name) =>
         new()
         {
             Id = "k8s:shop/Deployment/" + name,
             Name = name,
             Kind = ComponentKind.Workload,
-            Instances = Count.Exactly(3),
-            Required = Count.Exactly(1),
+            Instances = Count.FromExact(3),
+            Required = Count.FromExact(1),
         };
 
-    public static Evidence At(EvidenceLayer layer, string file, int line, string text, Certainty how = Certainty.Declared) =>
-        new(layer, new SourcePosition(file, line, 5), text, how);
+    public static Evidence CreateEvidence(
+        EvidenceLayer layer,
+        string file,
+        int line,
+        string text,
+        EvidenceCertainty how = EvidenceCertainty.Declared
+    ) => new(layer, new SourcePosition(file, line, 5), text, how);
 
-    public static Finding Finding(
+    public static Finding CreateFinding(
         string rule = "SPOF7001",
         FindingLevel level = FindingLevel.Error,
         string name = "orders-db",
@@ -36,24 +41,30 @@ internal static class Sample
             NodeName = name,
             TargetId = "k8s",
             Class = FailureClass.Instance,
-            Modes = [Mode.Read, Mode.Write],
+            Modes = [OperationMode.Read, OperationMode.Write],
             Stops = ["k8s:shop/Ingress/web#/checkout"],
             Services = [new ServiceImpact { ServiceId = Checkout, Name = "checkout" }],
             Survives = ["k8s:shop/Ingress/web#/catalogue"],
             Chain =
             [
-                At(EvidenceLayer.Code, "src/Orders/Program.cs", 21, "AddNpgsqlDataSource(\"orders\")"),
-                At(EvidenceLayer.Config, "deploy/orders.yaml", 7, "ConnectionStrings__Orders", Certainty.Resolved),
-                At(EvidenceLayer.Manifest, "deploy/orders-db.yaml", 12, "replicas: 1"),
+                CreateEvidence(EvidenceLayer.Code, "src/Orders/Program.cs", 21, "AddNpgsqlDataSource(\"orders\")"),
+                CreateEvidence(
+                    EvidenceLayer.Config,
+                    "deploy/orders.yaml",
+                    7,
+                    "ConnectionStrings__Orders",
+                    EvidenceCertainty.Resolved
+                ),
+                CreateEvidence(EvidenceLayer.Manifest, "deploy/orders-db.yaml", 12, "replicas: 1"),
             ],
             Confidence = Confidence.High,
-            Verdict = Verdict.Certain,
+            Verdict = OutageCertainty.Certain,
             Fix = "Run a standby with automatic failover.",
             Fingerprint = "0123456789abcdef",
             Rank = 90.5,
         };
 
-    public static Assessment Assessment(params Finding[] findings) =>
+    public static Assessment CreateAssessment(params Finding[] findings) =>
         new()
         {
             System = new SystemModel
@@ -82,11 +93,11 @@ internal static class Sample
                                 Name = "orders-db",
                                 Kind = ComponentKind.Database,
                                 Technology = "PostgreSQL",
-                                Instances = Count.Exactly(1),
-                                Required = Count.Exactly(1),
+                                Instances = Count.FromExact(1),
+                                Required = Count.FromExact(1),
                             },
-                            Workload("checkout"),
-                            Workload("catalogue"),
+                            CreateWorkload("checkout"),
+                            CreateWorkload("catalogue"),
                         ],
                         Dependencies =
                         [
@@ -94,7 +105,7 @@ internal static class Sample
                             {
                                 From = Checkout,
                                 Targets = ["k8s:shop/StatefulSet/orders-db"],
-                                Strength = Strength.Hard,
+                                Strength = DependencyStrength.Hard,
                             },
                         ],
                         EntryPoints =
@@ -128,7 +139,7 @@ internal static class Sample
                     },
                 ],
             },
-            Findings = [.. findings.Length > 0 ? findings : [Finding()]],
+            Findings = [.. findings.Length > 0 ? findings : [CreateFinding()]],
             Targets =
             [
                 new TargetAssessment
@@ -136,25 +147,28 @@ internal static class Sample
                     TargetId = "k8s",
                     EntryPoints =
                     [
-                        .. Answers("checkout", new FailureEvent(FailureClass.Instance, "k8s:shop/StatefulSet/orders-db")),
-                        .. Answers("catalogue"),
+                        .. CreateEntryPointAssessments(
+                            "checkout",
+                            new FailureEvent(FailureClass.Instance, "k8s:shop/StatefulSet/orders-db")
+                        ),
+                        .. CreateEntryPointAssessments("catalogue"),
                     ],
                 },
             ],
         };
 
-    private static IEnumerable<EntryPointAssessment> Answers(string path, params FailureEvent[] losses) =>
-        new[] { Mode.Read, Mode.Write }.Select(mode => new EntryPointAssessment
+    private static IEnumerable<EntryPointAssessment> CreateEntryPointAssessments(string path, params FailureEvent[] losses) =>
+        new[] { OperationMode.Read, OperationMode.Write }.Select(mode => new EntryPointAssessment
         {
             EntryPointId = "k8s:shop/Ingress/web#/" + path,
             Mode = mode,
-            CutSets = [.. losses.Select(l => new CutSet([l], Verdict.Certain, [l.NodeId], []))],
+            CutSets = [.. losses.Select(l => new CutSet([l], OutageCertainty.Certain, [l.NodeId], []))],
         });
 
-    /// <summary>Two projects, one of them read by the SDK.</summary>
-    public static Assessment WithProjects()
+    /// <summary>Creates an assessment with two projects, one of which was loaded by the SDK.</summary>
+    public static Assessment CreateAssessmentWithProjects()
     {
-        var assessment = Assessment();
+        var assessment = CreateAssessment();
         return assessment with
         {
             System = assessment.System with

@@ -1,14 +1,14 @@
 namespace Spof.Tool.Tests;
 
-/// <summary>Finds the checkout that the tests were built from, and the corpus beside it.</summary>
+/// <summary>Finds the checkout that the tests were built from, and the corpus next to it.</summary>
 internal static class Repository
 {
     public static string Root { get; } = FindRoot();
 
-    /// <summary>Folder of real manifests; null where it is absent, and tests that need it skip.</summary>
+    /// <summary>The folder of real-world manifests, or null if it is missing. Tests that need it are then skipped.</summary>
     public static string? Corpus { get; } = FindCorpus();
 
-    public static string Sample(string name) => Path.Combine(Root, "samples", name);
+    public static string GetSamplePath(string name) => Path.Combine(Root, "samples", name);
 
     private static string FindRoot()
     {

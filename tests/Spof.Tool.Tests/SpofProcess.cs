@@ -2,16 +2,16 @@ using System.Diagnostics;
 
 namespace Spof.Tool.Tests;
 
-/// <summary>The built <c>spof</c> as a process of its own, as a user runs it.</summary>
+/// <summary>Runs the built <c>spof</c> as a separate process, as a user does.</summary>
 internal static class SpofProcess
 {
     private static readonly string Executable = OperatingSystem.IsWindows() ? "spof.exe" : "spof";
 
-    /// <param name="arguments">Arguments of spof.</param>
-    /// <param name="environment">Variables besides those of the test.</param>
-    /// <param name="wrapper">A command that runs the command that follows it; null for none.</param>
-    /// <param name="directory">Where the tool lies; null for the place that it was built to.</param>
-    /// <param name="workingDirectory">The current folder of the process; null for that of the test.</param>
+    /// <param name="arguments">The arguments for spof.</param>
+    /// <param name="environment">Variables to add to those of the test.</param>
+    /// <param name="wrapper">A command that launches spof, or null for none.</param>
+    /// <param name="directory">The folder that contains the tool, or null for its build output folder.</param>
+    /// <param name="workingDirectory">The working directory of the process, or null for that of the test.</param>
     public static Process Start(
         IEnumerable<string> arguments,
         IReadOnlyDictionary<string, string>? environment = null,
@@ -44,11 +44,11 @@ internal static class SpofProcess
     )
     {
         using var process = Start(arguments, environment, wrapper, directory, workingDirectory);
-        return await EndAsync(process);
+        return await WaitForExitAsync(process);
     }
 
-    /// <summary>Waits for the end; a process that does not end is ended with the test.</summary>
-    public static async Task<(int Code, string Out, string Error)> EndAsync(Process process)
+    /// <summary>Waits for the process to exit. A process that does not exit is killed when the test ends.</summary>
+    public static async Task<(int Code, string Out, string Error)> WaitForExitAsync(Process process)
     {
         try
         {

@@ -1,21 +1,21 @@
 namespace Spof.Tool.Tests;
 
-/// <summary>A folder of a test's own.</summary>
+/// <summary>A temporary folder for a single test.</summary>
 internal sealed class TemporaryFolder : IDisposable
 {
     public string Root { get; } = Directory.CreateTempSubdirectory("spof-test-").FullName;
 
     public string this[string relative] => Path.Combine(Root, relative);
 
-    public TemporaryFolder With(string relative, string text)
+    public TemporaryFolder WithFile(string relative, string text)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(this[relative])!);
         File.WriteAllText(this[relative], text);
         return this;
     }
 
-    /// <summary>Every entry with the time of its last change.</summary>
-    public string[] Snapshot() =>
+    /// <summary>Returns every entry with its last write time.</summary>
+    public string[] TakeSnapshot() =>
         [
             .. Directory
                 .EnumerateFileSystemEntries(Root, "*", SearchOption.AllDirectories)

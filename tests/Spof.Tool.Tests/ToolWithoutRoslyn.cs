@@ -3,7 +3,8 @@ using System.Text.Json.Nodes;
 namespace Spof.Tool.Tests;
 
 /// <summary>
-/// The tool with the compiler taken out: what works with it loads no assembly of Roslyn, which alone costs more time than a scan of manifests.
+/// A copy of the tool without the compiler. A command that works in this copy loads no Roslyn assembly, which alone takes longer
+/// than a scan of manifests.
 /// </summary>
 internal static class ToolWithoutRoslyn
 {
@@ -15,35 +16,35 @@ internal static class ToolWithoutRoslyn
     )
     {
         using var tool = new TemporaryFolder();
-        foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory).Where(f => IsOfTool(Path.GetFileName(f))))
+        foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory).Where(f => IsToolFile(Path.GetFileName(f))))
         {
             File.Copy(file, tool[Path.GetFileName(file)]);
         }
 
-        // The host misses what this file names and takes, of two, the newer assembly that it names.
+        // The .NET host requires every assembly that this file lists, and uses the file to choose the newer of two versions.
         var assemblies = JsonNode.Parse(File.ReadAllText(Path.Join(AppContext.BaseDirectory, Dependencies)))!;
         var packages = assemblies["targets"]!.AsObject().Single().Value!.AsObject();
-        foreach (var package in packages.Select(p => p.Key).Where(IsOfRoslyn).ToArray())
+        foreach (var package in packages.Select(p => p.Key).Where(IsRoslynName).ToArray())
         {
             packages.Remove(package);
         }
 
-        tool.With(Dependencies, assemblies.ToJsonString());
+        tool.WithFile(Dependencies, assemblies.ToJsonString());
 
-        // What is kept of a scan holds for the libraries that the tool brings along.
+        // A cached scan result depends on the libraries that ship with the tool.
         var libraries = Path.Join("libraries", "index.txt");
-        tool.With(libraries, File.ReadAllText(Path.Join(AppContext.BaseDirectory, libraries)));
+        tool.WithFile(libraries, File.ReadAllText(Path.Join(AppContext.BaseDirectory, libraries)));
 
         return await SpofProcess.RunAsync(arguments, environment, directory: tool.Root);
     }
 
-    private static bool IsOfTool(string file) =>
+    private static bool IsToolFile(string file) =>
         file is "spof" or "spof.exe" or "spof.runtimeconfig.json"
         || (
             file.EndsWith(".dll", StringComparison.Ordinal)
-            && !IsOfRoslyn(file)
+            && !IsRoslynName(file)
             && !file.StartsWith("xunit", StringComparison.Ordinal)
         );
 
-    private static bool IsOfRoslyn(string name) => name.StartsWith("Microsoft.CodeAnalysis", StringComparison.Ordinal);
+    private static bool IsRoslynName(string name) => name.StartsWith("Microsoft.CodeAnalysis", StringComparison.Ordinal);
 }

@@ -5,7 +5,7 @@ using SpofAnalyzers.Rules;
 
 namespace SpofAnalyzers.Corpus;
 
-/// <summary>Every analyzer of the package, those of rules that are off by default too.</summary>
+/// <summary>Provides every analyzer of the package, including those for rules that are off by default.</summary>
 internal static class AllRules
 {
     public static ImmutableArray<DiagnosticAnalyzer> Analyzers { get; } =
@@ -19,7 +19,9 @@ internal static class AllRules
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!),
     ];
 
-    /// <summary>The rules that judge: what a route needs is said of healthy code, too.</summary>
+    /// <summary>
+    /// The rules that report problems. The rule that lists route dependencies is excluded because it also reports correct code.
+    /// </summary>
     public static ImmutableSortedDictionary<string, DiagnosticDescriptor> ById { get; } =
         Analyzers
             .SelectMany(a => a.SupportedDiagnostics)

@@ -8,10 +8,10 @@ using SpofAnalyzers.Corpus.State;
 
 namespace SpofAnalyzers.Corpus;
 
-/// <summary>Writes <c>docs/precision.md</c> from what the rules said about the corpus.</summary>
+/// <summary>Generates <c>docs/precision.md</c> from the diagnostics for the corpus.</summary>
 internal static class PrecisionPage
 {
-    /// <summary>First-try figures cannot be computed again, because the rules have changed since.</summary>
+    /// <summary>The figures from the first run cannot be recomputed, because the rules have changed since.</summary>
     private const string BlindRounds = """
         ## Blind rounds
 
@@ -33,7 +33,7 @@ internal static class PrecisionPage
     public static async Task<string> WriteAsync()
     {
         var shapes = await ShapeVerdicts.RunAsync();
-        var state = await StateVerdicts.RunAsync();
+        var state = await StateExampleResults.RunAsync();
         var real = VerdictFile.Read();
         var page = new StringBuilder();
         page.Append(
@@ -52,16 +52,16 @@ internal static class PrecisionPage
             """.ReplaceLineEndings("\n")
         );
         page.Append(BlindRounds.ReplaceLineEndings("\n"));
-        Shapes(page);
-        Rules(page, [.. shapes, .. state], real);
-        Places(page);
-        State(page);
-        Hosts(page);
-        Real(page, real);
+        AppendShapesSection(page);
+        AppendRulesSection(page, [.. shapes, .. state], real);
+        AppendPublicExamplesSection(page);
+        AppendStateSection(page);
+        AppendHostsSection(page);
+        AppendRealCodeSection(page, real);
         return page.ToString().TrimEnd('\n') + "\n";
     }
 
-    private static void Shapes(StringBuilder page)
+    private static void AppendShapesSection(StringBuilder page)
     {
         page.Append(
             "## Twenty-four shapes\n\nThe programs are in `tests/SpofAnalyzers.Corpus/Shapes`.\n\n| shape | weak program | reported by | silent twin |\n|---|---|---|---|\n"
@@ -70,12 +70,16 @@ internal static class PrecisionPage
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"| {int.Parse(shape.Folder[..2], CultureInfo.InvariantCulture)} | {shape.Weakness} | {string.Join(", ", shape.Rules.Select(Link))} | {shape.Harmless} |\n"
+                $"| {int.Parse(shape.Folder[..2], CultureInfo.InvariantCulture)} | {shape.Weakness} | {string.Join(", ", shape.Rules.Select(FormatRuleLink))} | {shape.Harmless} |\n"
             );
         }
     }
 
-    private static void Rules(StringBuilder page, IReadOnlyList<Verdict> verdicts, IReadOnlyList<RealVerdict> real)
+    private static void AppendRulesSection(
+        StringBuilder page,
+        IReadOnlyList<ProgramResult> verdicts,
+        IReadOnlyList<RealVerdict> real
+    )
     {
         page.Append(
             "\n## By rule\n\n*Found* and *missed*: programs with the weakness. *False*: programs without it that are reported; *silent*: those that are not. *Precision* is found / (found + false), *recall* found /"
@@ -86,13 +90,13 @@ internal static class PrecisionPage
         {
             int found = verdicts.Count(v => v.IsFound(rule)),
                 missed = verdicts.Count(v => v.IsMissed(rule)),
-                wrong = verdicts.Count(v => v.IsFalse(rule));
+                wrong = verdicts.Count(v => v.IsFalsePositive(rule));
             var judged = real.Where(v => v.Rule == rule).ToArray();
             if (found + missed + wrong + judged.Length > 0)
             {
                 page.Append(
                         CultureInfo.InvariantCulture,
-                        $"| {Link(rule)} | {found} | {missed} | {wrong} | {verdicts.Count(v => v.IsAbout(rule)) - found - missed - wrong} | {Share(found, found + wrong)} | {Share(found, found + missed)}"
+                        $"| {FormatRuleLink(rule)} | {found} | {missed} | {wrong} | {verdicts.Count(v => v.IsRelevantTo(rule)) - found - missed - wrong} | {FormatShare(found, found + wrong)} | {FormatShare(found, found + missed)}"
                     )
                     .Append(
                         CultureInfo.InvariantCulture,
@@ -102,7 +106,7 @@ internal static class PrecisionPage
         }
     }
 
-    private static void Places(StringBuilder page)
+    private static void AppendPublicExamplesSection(StringBuilder page)
     {
         page.Append(
             "\n## Places in public code\n\nPlaces of public repositories, retyped as small programs with names of our own (`tests/SpofAnalyzers.Corpus/Places`); every rule reads each of them. *Wanted*: an engineer on"
@@ -112,12 +116,12 @@ internal static class PrecisionPage
         );
         foreach (var rule in AllRules.ById.Keys)
         {
-            var places = PlaceRun.All.Where(p => p.IsAbout(rule)).ToArray();
+            var places = PublicExampleRunner.All.Where(p => p.IsRelevantTo(rule)).ToArray();
             if (places.Length > 0)
             {
                 page.Append(
                         CultureInfo.InvariantCulture,
-                        $"| {Link(rule)} | {places.Length} | {places.Count(p => p.Wanted.Contains(rule))}"
+                        $"| {FormatRuleLink(rule)} | {places.Length} | {places.Count(p => p.Wanted.Contains(rule))}"
                     )
                     .Append(
                         CultureInfo.InvariantCulture,
@@ -130,52 +134,52 @@ internal static class PrecisionPage
             }
         }
 
-        static bool IsFalse(PublicPlace place, IReadOnlySet<string> said, string rule) =>
+        static bool IsFalse(PublicCodeExample place, IReadOnlySet<string> said, string rule) =>
             said.Contains(rule) && !place.Wanted.Contains(rule);
 
-        static bool IsMissed(PublicPlace place, IReadOnlySet<string> said, string rule) =>
+        static bool IsMissed(PublicCodeExample place, IReadOnlySet<string> said, string rule) =>
             !said.Contains(rule) && place.Wanted.Contains(rule);
     }
 
-    private static void State(StringBuilder page)
+    private static void AppendStateSection(StringBuilder page)
     {
         page.Append("\n## What is known to be wrong\n\nCritical state that is not reported:\n\n");
-        foreach (var miss in StateVerdicts.KnownMisses)
+        foreach (var miss in StateExampleResults.KnownMisses)
         {
             page.Append(CultureInfo.InvariantCulture, $"- {miss.Title} ({miss.Expected["known miss: ".Length..]})\n");
         }
 
         page.Append("\nPlaces in public code that are judged wrongly still:\n\n");
-        foreach (var place in PlaceRun.All.Where(p => !p.Now.SetEquals(p.Wanted)))
+        foreach (var place in PublicExampleRunner.All.Where(p => !p.Now.SetEquals(p.Wanted)))
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"- {Link(place.Rule)}: {char.ToLowerInvariant(place.Title[0])}{place.Title[1..]}\n"
+                $"- {FormatRuleLink(place.Rule)}: {char.ToLowerInvariant(place.Title[0])}{place.Title[1..]}\n"
             );
         }
 
         page.Append("\nState that counts as benign and is reported, as information:\n\n");
-        foreach (var alarm in StateVerdicts.KnownFalseAlarms)
+        foreach (var alarm in StateExampleResults.KnownFalseAlarms)
         {
             page.Append(CultureInfo.InvariantCulture, $"- {alarm.Title}\n");
         }
     }
 
-    private static void Hosts(StringBuilder page)
+    private static void AppendHostsSection(StringBuilder page)
     {
         page.Append(
             "\n## Hosts\n\nEvery decision about an endpoint begins with what kind of host it names.\n\n| kind | hosts | precision | recall |\n|---|---|---|---|\n"
         );
-        foreach (var (kind, hosts, right, wrong) in HostVerdicts.All)
+        foreach (var (kind, hosts, right, wrong) in HostClassificationResults.All)
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"| {kind} | {hosts} | {Share(right, right + wrong)} | {Share(right, hosts)} |\n"
+                $"| {kind} | {hosts} | {FormatShare(right, right + wrong)} | {FormatShare(right, hosts)} |\n"
             );
         }
     }
 
-    private static void Real(StringBuilder page, IReadOnlyList<RealVerdict> real)
+    private static void AppendRealCodeSection(StringBuilder page, IReadOnlyList<RealVerdict> real)
     {
         page.Append(
             "\n## Real code\n\nTrees are read from source alone, with no package at hand: what a library does of which the tool has no declarations is not seen.\n\n"
@@ -190,13 +194,13 @@ internal static class PrecisionPage
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"| {group.Key.Tree} | {Link(group.Key.Rule)} | {string.Join(" | ", RealVerdict.Words.Select(w => group.Count(v => v.Says == w)))} |\n"
+                $"| {group.Key.Tree} | {FormatRuleLink(group.Key.Rule)} | {string.Join(" | ", RealVerdict.Words.Select(w => group.Count(v => v.Says == w)))} |\n"
             );
         }
     }
 
-    private static string Link(string rule) => $"[{rule}](rules/{rule}.md)";
+    private static string FormatRuleLink(string rule) => $"[{rule}](rules/{rule}.md)";
 
-    private static string Share(int part, int whole) =>
+    private static string FormatShare(int part, int whole) =>
         whole == 0 ? "" : (100.0 * part / whole).ToString("0", CultureInfo.InvariantCulture) + " %";
 }

@@ -6,12 +6,12 @@ namespace SpofAnalyzers.Corpus;
 public sealed class PrecisionPageTests
 {
     [Fact]
-    public async Task The_page_says_what_the_rules_do()
+    public async Task The_precision_page_matches_the_current_results()
     {
-        var file = Path.Combine(Checkout.Folder("docs"), "precision.md");
+        var file = Path.Combine(Checkout.GetFolder("docs"), "precision.md");
         var written = await PrecisionPage.WriteAsync();
 
-        // Who has changed a rule or a verdict sets the variable once and reads the difference.
+        // After changing a rule or an expected result, set the variable for one run and review the diff.
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_EXPECTED") == "1")
         {
             await File.WriteAllTextAsync(file, written, TestContext.Current.CancellationToken);
@@ -21,6 +21,6 @@ public sealed class PrecisionPageTests
     }
 
     [Fact]
-    public void Every_host_is_told() =>
-        Assert.All(HostVerdicts.All, c => Assert.Equal((c.Class, c.Hosts, 0), (c.Class, c.Right, c.Wrong)));
+    public void Every_host_is_classified_correctly() =>
+        Assert.All(HostClassificationResults.All, c => Assert.Equal((c.Class, c.Hosts, 0), (c.Class, c.Right, c.Wrong)));
 }

@@ -8,7 +8,7 @@ public sealed class ValidCodeTests
     [Fact]
     public void Every_rule_is_an_error_in_the_healthy_services()
     {
-        var lines = File.ReadAllLines(Path.Combine(Checkout.Folder("tests", "SpofAnalyzers.ValidCode"), ".globalconfig"));
+        var lines = File.ReadAllLines(Path.Combine(Checkout.GetFolder("tests", "SpofAnalyzers.ValidCode"), ".globalconfig"));
         Assert.Equal(
             AllRules.ById.Keys.Select(id => $"dotnet_diagnostic.{id}.severity = error"),
             lines.Where(l => l.StartsWith("dotnet_diagnostic.", StringComparison.Ordinal))
@@ -19,7 +19,7 @@ public sealed class ValidCodeTests
     public void No_rule_is_silenced_in_the_healthy_services() =>
         Assert.DoesNotContain(
             Directory
-                .GetFiles(Checkout.Folder("tests", "SpofAnalyzers.ValidCode"), "*.cs", SearchOption.AllDirectories)
+                .GetFiles(Checkout.GetFolder("tests", "SpofAnalyzers.ValidCode"), "*.cs", SearchOption.AllDirectories)
                 .Select(File.ReadAllText),
             text =>
                 text.Contains("disable SPOF", StringComparison.Ordinal)

@@ -5,13 +5,13 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.LanguageServer;
 
-/// <summary>Shapes of the protocol; lines and characters count from 0.</summary>
+/// <summary>Converts to and from Language Server Protocol objects. Lines and characters are zero-based.</summary>
 internal static class Lsp
 {
-    public static JsonObject Diagnostic(Diagnostic diagnostic, SourceText text) =>
+    public static JsonObject CreateDiagnostic(Diagnostic diagnostic, SourceText text) =>
         new()
         {
-            ["range"] = Range(diagnostic.Location.SourceSpan, text),
+            ["range"] = CreateRange(diagnostic.Location.SourceSpan, text),
             ["severity"] = diagnostic.Severity switch
             {
                 DiagnosticSeverity.Error => 1,
@@ -24,20 +24,20 @@ internal static class Lsp
             ["message"] = diagnostic.GetMessage(CultureInfo.InvariantCulture),
         };
 
-    public static JsonObject Edit(TextChange change, SourceText text) =>
-        new() { ["range"] = Range(change.Span, text), ["newText"] = change.NewText };
+    public static JsonObject CreateEdit(TextChange change, SourceText text) =>
+        new() { ["range"] = CreateRange(change.Span, text), ["newText"] = change.NewText };
 
-    public static TextSpan Span(JsonNode range, SourceText text) =>
-        text.Lines.GetTextSpan(new LinePositionSpan(Position(range["start"]!), Position(range["end"]!)));
+    public static TextSpan ParseSpan(JsonNode range, SourceText text) =>
+        text.Lines.GetTextSpan(new LinePositionSpan(ConvertPosition(range["start"]!), ConvertPosition(range["end"]!)));
 
-    private static LinePosition Position(JsonNode position) => new((int)position["line"]!, (int)position["character"]!);
+    private static LinePosition ConvertPosition(JsonNode position) => new((int)position["line"]!, (int)position["character"]!);
 
-    private static JsonObject Range(TextSpan span, SourceText text)
+    private static JsonObject CreateRange(TextSpan span, SourceText text)
     {
         var lines = text.Lines.GetLinePositionSpan(span);
-        return new JsonObject { ["start"] = Position(lines.Start), ["end"] = Position(lines.End) };
+        return new JsonObject { ["start"] = ConvertPosition(lines.Start), ["end"] = ConvertPosition(lines.End) };
     }
 
-    private static JsonObject Position(LinePosition position) =>
+    private static JsonObject ConvertPosition(LinePosition position) =>
         new() { ["line"] = position.Line, ["character"] = position.Character };
 }

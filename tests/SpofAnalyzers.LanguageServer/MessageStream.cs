@@ -5,16 +5,16 @@ using System.Text.Json.Nodes;
 
 namespace SpofAnalyzers.LanguageServer;
 
-/// <summary>Messages of JSON-RPC, each behind a <c>Content-Length</c> header.</summary>
+/// <summary>Reads and writes JSON-RPC messages, each preceded by a <c>Content-Length</c> header.</summary>
 internal sealed class MessageStream(Stream input, Stream output)
 {
     private const string Header = "Content-Length:";
 
-    /// <summary>The next message; null at the end of the input.</summary>
+    /// <summary>Reads the next message. Returns null at the end of the input.</summary>
     public async Task<JsonObject?> ReadAsync()
     {
         var length = 0;
-        while (await LineAsync() is { } line)
+        while (await ReadLineAsync() is { } line)
         {
             if (line.StartsWith(Header, StringComparison.OrdinalIgnoreCase))
             {
@@ -39,7 +39,7 @@ internal sealed class MessageStream(Stream input, Stream output)
         await output.FlushAsync();
     }
 
-    private async Task<string?> LineAsync()
+    private async Task<string?> ReadLineAsync()
     {
         var line = new StringBuilder();
         var one = new byte[1];

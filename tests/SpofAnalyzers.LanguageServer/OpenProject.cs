@@ -10,7 +10,10 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.LanguageServer;
 
-/// <summary>A project as an editor holds it: analyzers and fixes come from what the project references, texts from the editor.</summary>
+/// <summary>
+/// Represents a project that is open in an editor. Analyzers and fixes come from the project's references, and document text
+/// comes from the editor.
+/// </summary>
 internal sealed class OpenProject : IDisposable
 {
     private readonly MSBuildWorkspace _workspace;
@@ -23,10 +26,10 @@ internal sealed class OpenProject : IDisposable
         _workspace = workspace;
         _project = project;
         _analyzers = [.. project.AnalyzerReferences.SelectMany(r => r.GetAnalyzers(LanguageNames.CSharp))];
-        _fixes = [.. project.AnalyzerReferences.OfType<AnalyzerFileReference>().SelectMany(FixesOf)];
+        _fixes = [.. project.AnalyzerReferences.OfType<AnalyzerFileReference>().SelectMany(GetCodeFixProviders)];
     }
 
-    /// <param name="folder">Folder with one project, restored before.</param>
+    /// <param name="folder">A folder that contains one restored project.</param>
     public static async Task<OpenProject> LoadAsync(string folder)
     {
         var workspace = MSBuildWorkspace.Create();
@@ -35,24 +38,24 @@ internal sealed class OpenProject : IDisposable
 
     public void Dispose() => _workspace.Dispose();
 
-    /// <summary>From now on the text of the editor counts, whatever is on disk.</summary>
+    /// <summary>Uses the editor's text for the document instead of the file on disk.</summary>
     public void Open(string path, string text) =>
-        _project = _project.Solution.WithDocumentText(DocumentAt(path).Id, SourceText.From(text)).GetProject(_project.Id)!;
+        _project = _project.Solution.WithDocumentText(GetDocument(path).Id, SourceText.From(text)).GetProject(_project.Id)!;
 
-    public async Task<JsonArray> DiagnosticsAsync(string path)
+    public async Task<JsonArray> GetDiagnosticsAsync(string path)
     {
-        var document = DocumentAt(path);
+        var document = GetDocument(path);
         var text = await document.GetTextAsync();
-        return new JsonArray([.. (await FoundAsync(document)).Select(d => Lsp.Diagnostic(d, text))]);
+        return new JsonArray([.. (await AnalyzeDocumentAsync(document)).Select(d => Lsp.CreateDiagnostic(d, text))]);
     }
 
-    public async Task<JsonArray> CodeActionsAsync(string path, JsonNode range)
+    public async Task<JsonArray> GetCodeActionsAsync(string path, JsonNode range)
     {
-        var document = DocumentAt(path);
+        var document = GetDocument(path);
         var text = await document.GetTextAsync();
-        var asked = Lsp.Span(range, text);
+        var asked = Lsp.ParseSpan(range, text);
         var answers = new JsonArray();
-        foreach (var diagnostic in (await FoundAsync(document)).Where(d => d.Location.SourceSpan.IntersectsWith(asked)))
+        foreach (var diagnostic in (await AnalyzeDocumentAsync(document)).Where(d => d.Location.SourceSpan.IntersectsWith(asked)))
         {
             foreach (var fix in _fixes.Where(f => f.FixableDiagnosticIds.Contains(diagnostic.Id)))
             {
@@ -62,7 +65,7 @@ internal sealed class OpenProject : IDisposable
                 );
                 foreach (var action in offered)
                 {
-                    answers.Add(await AnswerAsync(document, text, diagnostic, action));
+                    answers.Add(await CreateCodeActionResponseAsync(document, text, diagnostic, action));
                 }
             }
         }
@@ -70,16 +73,21 @@ internal sealed class OpenProject : IDisposable
         return answers;
     }
 
-    private static async Task<JsonNode> AnswerAsync(Document document, SourceText text, Diagnostic diagnostic, CodeAction action)
+    private static async Task<JsonNode> CreateCodeActionResponseAsync(
+        Document document,
+        SourceText text,
+        Diagnostic diagnostic,
+        CodeAction action
+    )
     {
         var operations = await action.GetOperationsAsync(CancellationToken.None);
         var changed = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution.GetDocument(document.Id)!;
-        var edits = (await changed.GetTextAsync()).GetTextChanges(text).Select(c => Lsp.Edit(c, text));
+        var edits = (await changed.GetTextAsync()).GetTextChanges(text).Select(c => Lsp.CreateEdit(c, text));
         return new JsonObject
         {
             ["title"] = action.Title,
             ["kind"] = "quickfix",
-            ["diagnostics"] = new JsonArray(Lsp.Diagnostic(diagnostic, text)),
+            ["diagnostics"] = new JsonArray(Lsp.CreateDiagnostic(diagnostic, text)),
             ["edit"] = new JsonObject
             {
                 ["changes"] = new JsonObject { [new Uri(document.FilePath!).AbsoluteUri] = new JsonArray([.. edits]) },
@@ -87,8 +95,11 @@ internal sealed class OpenProject : IDisposable
         };
     }
 
-    /// <summary>What an editor asks for while typing: this document alone, nothing that waits for the end of the compilation.</summary>
-    private async Task<IEnumerable<Diagnostic>> FoundAsync(Document document)
+    /// <summary>
+    /// Returns the diagnostics that an editor requests during typing: those of this document, without compilation-end
+    /// diagnostics.
+    /// </summary>
+    private async Task<IEnumerable<Diagnostic>> AnalyzeDocumentAsync(Document document)
     {
         var compilation = (await document.Project.GetCompilationAsync())!;
         var run = compilation.WithAnalyzers(_analyzers, document.Project.AnalyzerOptions);
@@ -97,10 +108,10 @@ internal sealed class OpenProject : IDisposable
         return found.Where(d => !d.IsSuppressed && d.Severity != DiagnosticSeverity.Hidden);
     }
 
-    private Document DocumentAt(string path) => _project.Documents.Single(d => d.FilePath == path);
+    private Document GetDocument(string path) => _project.Documents.Single(d => d.FilePath == path);
 
-    private static IEnumerable<CodeFixProvider> FixesOf(AnalyzerFileReference reference) =>
-        TypesOf(reference.GetAssembly())
+    private static IEnumerable<CodeFixProvider> GetCodeFixProviders(AnalyzerFileReference reference) =>
+        GetLoadableTypes(reference.GetAssembly())
             .Where(t =>
                 !t.IsAbstract
                 && t.GetCustomAttribute<ExportCodeFixProviderAttribute>()?.Languages.Contains(LanguageNames.CSharp) == true
@@ -108,8 +119,10 @@ internal sealed class OpenProject : IDisposable
             )
             .Select(t => (CodeFixProvider)Activator.CreateInstance(t)!);
 
-    /// <summary>An assembly of the SDK may need others that are not here; of ours every type loads.</summary>
-    private static IEnumerable<Type> TypesOf(Assembly assembly)
+    /// <summary>
+    /// An SDK assembly can depend on assemblies that are not available. All types in the SpofAnalyzers assemblies load.
+    /// </summary>
+    private static IEnumerable<Type> GetLoadableTypes(Assembly assembly)
     {
         try
         {

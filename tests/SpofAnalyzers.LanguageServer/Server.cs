@@ -2,12 +2,12 @@ using System.Text.Json.Nodes;
 
 namespace SpofAnalyzers.LanguageServer;
 
-/// <summary>Answers what an editor asks for one project: open text, squiggles on request, fixes at a place.</summary>
+/// <summary>Handles editor requests for one project: opening documents, diagnostics, and code actions.</summary>
 internal sealed class Server(MessageStream messages)
 {
     private OpenProject? _project;
 
-    /// <returns>Exit code: 0 after a proper shutdown.</returns>
+    /// <returns>The exit code, which is 0 after an orderly shutdown.</returns>
     public async Task<int> RunAsync()
     {
         var isShutDown = false;
@@ -24,11 +24,11 @@ internal sealed class Server(MessageStream messages)
             JsonObject? error = null;
             try
             {
-                result = await AnswerAsync(method, message["params"]);
+                result = await HandleRequestAsync(method, message["params"]);
             }
             catch (Exception problem)
             {
-                // Whatever goes wrong in an analyzer or a fix must reach the editor, not end the server.
+                // An exception in an analyzer or a fix must be sent to the editor instead of ending the server.
                 error = new JsonObject { ["code"] = -32603, ["message"] = problem.ToString() };
             }
 
@@ -44,7 +44,7 @@ internal sealed class Server(MessageStream messages)
         return isShutDown ? 0 : 1;
     }
 
-    private async Task<JsonNode?> AnswerAsync(string? method, JsonNode? parameters)
+    private async Task<JsonNode?> HandleRequestAsync(string? method, JsonNode? parameters)
     {
         switch (method)
         {
@@ -64,16 +64,21 @@ internal sealed class Server(MessageStream messages)
                     },
                 };
             case "textDocument/didOpen":
-                _project!.Open(Path(parameters), (string)parameters!["textDocument"]!["text"]!);
+                _project!.Open(GetDocumentPath(parameters), (string)parameters!["textDocument"]!["text"]!);
                 return null;
             case "textDocument/diagnostic":
-                return new JsonObject { ["kind"] = "full", ["items"] = await _project!.DiagnosticsAsync(Path(parameters)) };
+                return new JsonObject
+                {
+                    ["kind"] = "full",
+                    ["items"] = await _project!.GetDiagnosticsAsync(GetDocumentPath(parameters)),
+                };
             case "textDocument/codeAction":
-                return await _project!.CodeActionsAsync(Path(parameters), parameters!["range"]!);
+                return await _project!.GetCodeActionsAsync(GetDocumentPath(parameters), parameters!["range"]!);
             default:
                 return null;
         }
     }
 
-    private static string Path(JsonNode? parameters) => new Uri((string)parameters!["textDocument"]!["uri"]!).LocalPath;
+    private static string GetDocumentPath(JsonNode? parameters) =>
+        new Uri((string)parameters!["textDocument"]!["uri"]!).LocalPath;
 }

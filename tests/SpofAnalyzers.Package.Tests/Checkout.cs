@@ -7,11 +7,13 @@ internal static class Checkout
 {
     public static string Root { get; } = Find();
 
-    /// <summary>Debug or Release, as the tests themselves were built: <c>bin/Debug/net10.0</c>.</summary>
+    /// <summary>
+    /// The configuration that the tests were built in, Debug or Release, taken from a path such as <c>bin/Debug/net10.0</c>.
+    /// </summary>
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
-    /// <summary>Where the page of a rule is public.</summary>
-    public static string PageOf(string rule) =>
+    /// <summary>Returns the public URL of a rule's page.</summary>
+    public static string GetRulePageUrl(string rule) =>
         typeof(Checkout).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(a => a.Key == "RepositoryUrl").Value
         + $"/blob/HEAD/docs/rules/{rule}.md";
 

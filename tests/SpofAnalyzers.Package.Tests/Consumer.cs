@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Package.Tests;
 /// <param name="Name">Name of the project.</param>
 internal sealed record Consumer(string Name)
 {
-    /// <summary>A web service with one long-lived client, readable for a compiler of C# 7.3.</summary>
+    /// <summary>A web service with one long-lived client, written in C# 7.3.</summary>
     public const string Service = """
         using System;
         using System.Net.Http;
@@ -55,10 +55,10 @@ internal sealed record Consumer(string Name)
     /// <summary>Lines of the property group.</summary>
     public string Properties { get; init; } = "";
 
-    /// <summary>Other lines of the project.</summary>
+    /// <summary>Additional lines of the project file.</summary>
     public string Items { get; init; } = "";
 
-    /// <summary>Files besides the project, by path relative to it.</summary>
+    /// <summary>Additional files, by path relative to the project.</summary>
     public IReadOnlyList<(string Path, string Text)> Files { get; init; } = [];
 
     public void Write(string root)
@@ -84,16 +84,16 @@ internal sealed record Consumer(string Name)
     }
 }
 
-/// <param name="Id">Rule id.</param>
-/// <param name="Level">error, warning, note or none, after all configuration.</param>
-/// <param name="File">Name of the file.</param>
-/// <param name="Line">Line, from 1.</param>
+/// <param name="Id">The rule ID.</param>
+/// <param name="Level">The effective severity: error, warning, note, or none.</param>
+/// <param name="File">The file name.</param>
+/// <param name="Line">The one-based line number.</param>
 /// <param name="Text">The message.</param>
-/// <param name="IsSuppressed">True for what the code or a suppressor takes out.</param>
-internal sealed record Reported(string Id, string Level, string File, int Line, string Text, bool IsSuppressed)
+/// <param name="IsSuppressed">True if the diagnostic is suppressed in source or by a suppressor.</param>
+internal sealed record ReportedDiagnostic(string Id, string Level, string File, int Line, string Text, bool IsSuppressed)
 {
-    /// <summary>Reads the log that the compiler writes, in which notes stand too.</summary>
-    public static IReadOnlyList<Reported> Read(string path)
+    /// <summary>Reads the compiler's log, which also contains notes.</summary>
+    public static IReadOnlyList<ReportedDiagnostic> Read(string path)
     {
         using var log = JsonDocument.Parse(System.IO.File.ReadAllText(path));
         return
@@ -108,7 +108,7 @@ internal sealed record Reported(string Id, string Level, string File, int Line, 
                         r.TryGetProperty("locations", out var locations) && locations.GetArrayLength() > 0
                             ? locations[0].GetProperty("physicalLocation")
                             : default;
-                    return new Reported(
+                    return new ReportedDiagnostic(
                         r.GetProperty("ruleId").GetString()!,
                         r.GetProperty("level").GetString()!,
                         at.ValueKind == JsonValueKind.Undefined

@@ -3,27 +3,28 @@ namespace SpofAnalyzers.Package.Tests;
 /// <summary>One solution of small projects that use the package, outside of the checkout, restored and built once for all tests.</summary>
 public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
 {
-    /// <summary>The project that <c>dotnet new</c> made.</summary>
+    /// <summary>The project that <c>dotnet new</c> created.</summary>
     public const string New = "New";
 
     private readonly string _root = Directory.CreateTempSubdirectory("spof-consumers-").FullName;
 
     public string Root => _root;
 
-    /// <summary>A package folder of their own, so that nothing of an earlier test is taken.</summary>
+    /// <summary>A separate package folder, so that packages from earlier tests are not reused.</summary>
     public string Packages => Path.Combine(_root, "packages");
 
-    /// <summary>What the build printed.</summary>
+    /// <summary>The output of the build.</summary>
     public string Output { get; private set; } = "";
 
     public int ExitCode { get; private set; }
 
-    /// <summary>What the compiler reported in a project.</summary>
-    internal IReadOnlyList<Reported> In(string project) => Reported.Read(Path.Combine(_root, project, "log.sarif"));
+    /// <summary>Returns the diagnostics that the compiler reported in a project.</summary>
+    internal IReadOnlyList<ReportedDiagnostic> GetDiagnostics(string project) =>
+        ReportedDiagnostic.Read(Path.Combine(_root, project, "log.sarif"));
 
-    /// <summary>What it reported of one rule, with its level; null when the rule is silent.</summary>
-    internal string? Level(string project, string rule) =>
-        In(project).Where(r => r.Id == rule && !r.IsSuppressed).Select(r => r.Level).Distinct().SingleOrDefault();
+    /// <summary>Returns the severity that a rule was reported with, or null if the rule was not reported.</summary>
+    internal string? GetSeverity(string project, string rule) =>
+        GetDiagnostics(project).Where(r => r.Id == rule && !r.IsSuppressed).Select(r => r.Level).Distinct().SingleOrDefault();
 
     internal bool IsBuilt(string project) =>
         File.Exists(Path.Combine(_root, project, "bin", "Debug", "net10.0", project + ".dll"));
@@ -60,7 +61,7 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
             </Project>
             """
         );
-        CataloguePackage.Write(package.Feed);
+        CatalogPackage.Write(package.Feed);
         Write("spof.catalogue.json", """{ "thirdPartyHosts": { "partner-pay.internal": "partner" } }""");
         foreach (var consumer in Consumers.All)
         {

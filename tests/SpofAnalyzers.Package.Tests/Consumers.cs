@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Package.Tests;
 
-/// <summary>The projects of the consumer solution, each for one thing that a user does.</summary>
+/// <summary>Defines the projects of the consumer solution, one for each usage scenario.</summary>
 internal static class Consumers
 {
     private const string Payments = """{ "Payments": { "Url": "https://api.stripe.com" } }""";
 
-    /// <summary>A place that the rule finds worth a look only: a map that is filled and never emptied.</summary>
+    /// <summary>Code that the rule reports only as a suggestion: a dictionary that is filled and never emptied.</summary>
     private const string Register = """
         namespace Shop
         {
@@ -31,7 +31,7 @@ internal static class Consumers
         }
         """;
 
-    /// <summary>A place that SPOF3006 reports and cannot fix, in a file that comes before all others.</summary>
+    /// <summary>Code that SPOF3006 reports but cannot fix, in a file that sorts before all others.</summary>
     public const string Unfixable = """
         using System.Net.Http;
 
@@ -44,7 +44,7 @@ internal static class Consumers
         }
         """;
 
-    /// <summary>What a gallery of packages shows.</summary>
+    /// <summary>The readme that a package gallery shows.</summary>
     public static string PageOfPackage { get; } =
         File.ReadAllText(Path.Combine(Checkout.Root, "src", "SpofAnalyzers.Package", "README.md")).ReplaceLineEndings("\n");
 
@@ -80,30 +80,30 @@ internal static class Consumers
                 ("deep/appsettings.json", "{}"),
             ],
         },
-        Partner("Catalogued", ""),
-        Partner("NoCatalogue", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>"),
-        Partner("CatalogueOfPackage", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>") with
+        CreatePartnerConsumer("Catalogued", ""),
+        CreatePartnerConsumer("NoCatalogue", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>"),
+        CreatePartnerConsumer("CatalogueOfPackage", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>") with
         {
             Items =
-                $"""<ItemGroup><PackageReference Include="{CataloguePackage.Id}" Version="{CataloguePackage.Version}" PrivateAssets="all" /></ItemGroup>""",
+                $"""<ItemGroup><PackageReference Include="{CatalogPackage.Id}" Version="{CatalogPackage.Version}" PrivateAssets="all" /></ItemGroup>""",
         },
-        Preset("None", "none"),
-        Preset("Minimal", "minimal"),
-        Preset(
+        CreatePresetConsumer("None", "none"),
+        CreatePresetConsumer("Minimal", "minimal"),
+        CreatePresetConsumer(
             "Recommended",
             "recommended",
             (".editorconfig", "[*.cs]\ndotnet_analyzer_diagnostic.category-Reliability.severity = error\n")
         ),
-        Preset("Strict", "Strict"),
-        Preset("StrictErrors", "strict-errors"),
-        Preset(
+        CreatePresetConsumer("Strict", "Strict"),
+        CreatePresetConsumer("StrictErrors", "strict-errors"),
+        CreatePresetConsumer(
             "UserWins",
             "strict-errors",
             (".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3006.severity = suggestion\n"),
             (".globalconfig", "is_global = true\ndotnet_diagnostic.SPOF4001.severity = none\n")
         ),
-        Preset("Mistyped", "strickt"),
-        // The mode in a file above the project.
+        CreatePresetConsumer("Mistyped", "strickt"),
+        // Sets the mode in a file in a parent folder of the project.
         new("InheritedMode")
         {
             Files =
@@ -115,7 +115,7 @@ internal static class Consumers
                 ("appsettings.json", Payments),
             ],
         },
-        Language(
+        CreateLanguageVersionConsumer(
             "CSharp7",
             "7.3",
             """
@@ -127,7 +127,7 @@ internal static class Consumers
             }
             """
         ),
-        Language(
+        CreateLanguageVersionConsumer(
             "CSharp9",
             "9.0",
             """
@@ -138,7 +138,7 @@ internal static class Consumers
             }
             """
         ),
-        Language(
+        CreateLanguageVersionConsumer(
             "CSharp12",
             "12.0",
             """"
@@ -152,7 +152,7 @@ internal static class Consumers
             }
             """"
         ),
-        Language(
+        CreateLanguageVersionConsumer(
             "Newest",
             "preview",
             """
@@ -201,20 +201,20 @@ internal static class Consumers
         },
     ];
 
-    private static Consumer Preset(string name, string mode, params (string Path, string Text)[] files) =>
+    private static Consumer CreatePresetConsumer(string name, string mode, params (string Path, string Text)[] files) =>
         new(name)
         {
             Properties = $"<SpofAnalysisMode>{mode}</SpofAnalysisMode>",
             Files = [("appsettings.json", Payments), ("Register.cs", Register), .. files],
         };
 
-    private static Consumer Partner(string name, string properties) =>
+    private static Consumer CreatePartnerConsumer(string name, string properties) =>
         new(name)
         {
             Properties = properties,
             Files = [("appsettings.json", """{ "Payments": { "Url": "https://api.partner-pay.internal" } }""")],
         };
 
-    private static Consumer Language(string name, string version, string code) =>
+    private static Consumer CreateLanguageVersionConsumer(string name, string version, string code) =>
         new(name) { Properties = $"<LangVersion>{version}</LangVersion>", Files = [("Basket.cs", code)] };
 }

@@ -4,7 +4,9 @@ using System.Xml.Linq;
 
 namespace SpofAnalyzers.Package.Tests;
 
-/// <summary>What is in the package, to the file, and what the two assemblies need of their host.</summary>
+/// <summary>
+/// Verifies the exact contents of the package and the assemblies that its two assemblies require from their host.
+/// </summary>
 public sealed class ContentTests(PackedPackage package)
 {
     [Theory]
@@ -38,11 +40,11 @@ public sealed class ContentTests(PackedPackage package)
             src/AcceptSpofAttribute.cs
             """
     )]
-    public void A_package_holds_exactly_these_files(string id, string expected)
+    public void A_package_contains_exactly_the_expected_files(string id, string expected)
     {
         var files = Directory
-            .GetFiles(package.Content(id), "*", SearchOption.AllDirectories)
-            .Select(f => Path.GetRelativePath(package.Content(id), f).Replace('\\', '/'))
+            .GetFiles(package.GetContentFolder(id), "*", SearchOption.AllDirectories)
+            .Select(f => Path.GetRelativePath(package.GetContentFolder(id), f).Replace('\\', '/'))
             .Where(f =>
                 !f.StartsWith("_rels/", StringComparison.Ordinal)
                 && !f.StartsWith("package/", StringComparison.Ordinal)
@@ -55,9 +57,9 @@ public sealed class ContentTests(PackedPackage package)
     [Theory]
     [InlineData("SpofAnalyzers")]
     [InlineData("SpofAnalyzers.Annotations")]
-    public void It_is_a_development_dependency_and_depends_on_nothing(string id)
+    public void The_package_is_a_development_dependency_without_dependencies(string id)
     {
-        var metadata = XDocument.Load(Path.Combine(package.Content(id), id + ".nuspec")).Root!.Elements().Single();
+        var metadata = XDocument.Load(Path.Combine(package.GetContentFolder(id), id + ".nuspec")).Root!.Elements().Single();
         Assert.Equal("true", Value("developmentDependency"));
         Assert.Equal(id, Value("id"));
         Assert.Null(Value("dependencies"));
@@ -65,7 +67,9 @@ public sealed class ContentTests(PackedPackage package)
         string? Value(string name) => metadata.Elements().SingleOrDefault(e => e.Name.LocalName == name)?.Value;
     }
 
-    /// <summary>System.Memory is what Roslyn 4.8 itself needs, in that version; the fixes find the analyzers beside them.</summary>
+    /// <summary>
+    /// Roslyn 4.8 itself requires this version of System.Memory. The code fixes load the analyzers from the same folder.
+    /// </summary>
     [Theory]
     [InlineData(
         "SpofAnalyzers.dll",
@@ -78,7 +82,7 @@ public sealed class ContentTests(PackedPackage package)
     public void An_assembly_needs_nothing_that_the_oldest_host_lacks(string name, string allowed)
     {
         using var file = new PEReader(
-            File.OpenRead(Path.Combine(package.Content("SpofAnalyzers"), "analyzers", "dotnet", "cs", name))
+            File.OpenRead(Path.Combine(package.GetContentFolder("SpofAnalyzers"), "analyzers", "dotnet", "cs", name))
         );
         var metadata = file.GetMetadataReader();
         var references = metadata
@@ -90,12 +94,15 @@ public sealed class ContentTests(PackedPackage package)
         Assert.Empty(references.Except(allowed.Split(", ")));
     }
 
-    /// <summary>What a rule asks with <c>BuildProperty</c> or <c>IsTrue</c> reaches it only when the package makes it visible.</summary>
+    /// <summary>
+    /// A rule can read a property with <c>BuildProperty</c> or <c>IsTrue</c> only if the package makes it visible to the
+    /// compiler.
+    /// </summary>
     [Fact]
-    public void Every_property_that_a_rule_asks_for_is_visible()
+    public void Every_build_property_that_a_rule_reads_is_visible_to_the_compiler()
     {
         var visible = XDocument
-            .Load(Path.Combine(package.Content("SpofAnalyzers"), "build", "SpofAnalyzers.props"))
+            .Load(Path.Combine(package.GetContentFolder("SpofAnalyzers"), "build", "SpofAnalyzers.props"))
             .Descendants("CompilerVisibleProperty")
             .Select(p => p.Attribute("Include")!.Value)
             .ToHashSet(StringComparer.Ordinal);

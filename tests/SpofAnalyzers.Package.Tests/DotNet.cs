@@ -3,20 +3,22 @@ using System.Text;
 
 namespace SpofAnalyzers.Package.Tests;
 
-/// <param name="ExitCode">Exit code of the command.</param>
-/// <param name="Output">What it wrote, on both streams.</param>
+/// <param name="ExitCode">The exit code of the command.</param>
+/// <param name="Output">The combined standard output and standard error.</param>
 internal sealed record DotNetResult(int ExitCode, string Output);
 
-/// <summary>Runs the SDK as a user does: without the variables that a test run hands down, and with packages in a folder of its own.</summary>
+/// <summary>
+/// Runs the SDK as a user does, without the environment variables of the test run and with a separate package folder.
+/// </summary>
 internal static class DotNet
 {
     public static Task<DotNetResult> RunAsync(string folder, string packages, params string[] arguments) =>
-        RunAsync(StartInfo(folder, packages, arguments));
+        RunAsync(CreateStartInfo(folder, packages, arguments));
 
     /// <summary>Runs a program that the SDK has installed.</summary>
     public static Task<DotNetResult> RunProgramAsync(string program, string folder, params string[] arguments)
     {
-        var start = StartInfo(folder, "", arguments);
+        var start = CreateStartInfo(folder, "", arguments);
         start.FileName = program;
         return RunAsync(start);
     }
@@ -42,7 +44,7 @@ internal static class DotNet
         }
     }
 
-    public static ProcessStartInfo StartInfo(string folder, string packages, params string[] arguments)
+    public static ProcessStartInfo CreateStartInfo(string folder, string packages, params string[] arguments)
     {
         var start = new ProcessStartInfo(
             Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet",
@@ -54,7 +56,7 @@ internal static class DotNet
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        foreach (var name in start.Environment.Keys.Where(IsOfTheTestRun).ToArray())
+        foreach (var name in start.Environment.Keys.Where(IsTestRunVariable).ToArray())
         {
             start.Environment.Remove(name);
         }
@@ -66,7 +68,7 @@ internal static class DotNet
         return start;
     }
 
-    private static bool IsOfTheTestRun(string name) =>
+    private static bool IsTestRunVariable(string name) =>
         name.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase)
         || name.StartsWith("DOTNET_CLI_TEST", StringComparison.OrdinalIgnoreCase)
         || name.StartsWith("TESTINGPLATFORM", StringComparison.OrdinalIgnoreCase);

@@ -4,9 +4,9 @@ namespace SpofAnalyzers.Package.Tests;
 [Collection(nameof(ConsumerBuild))]
 public sealed class FormatTests(ConsumerBuild build)
 {
-    /// <summary>The formatter asks the first place of its list which fix it has; that one has none.</summary>
+    /// <summary>The formatter looks for a fix on the first diagnostic in its list, and that diagnostic has none.</summary>
     [Fact]
-    public async Task Dotnet_format_applies_the_packaged_fix_and_passes_over_what_cannot_be_fixed()
+    public async Task Dotnet_format_applies_the_packaged_fix_and_skips_unfixable_diagnostics()
     {
         var run = await DotNet.RunAsync(
             build.Root,
@@ -21,17 +21,17 @@ public sealed class FormatTests(ConsumerBuild build)
             "--no-restore"
         );
         Assert.True(run.ExitCode == 0, run.Output);
-        Assert.Equal(Consumers.Unfixable, await TextAsync("Accounts.cs"));
+        Assert.Equal(Consumers.Unfixable, await ReadTextAsync("Accounts.cs"));
         Assert.Equal(
             Consumer.Service.Replace(
                 "new HttpClient()",
                 "new HttpClient(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) })",
                 StringComparison.Ordinal
             ),
-            await TextAsync("Program.cs")
+            await ReadTextAsync("Program.cs")
         );
     }
 
-    private Task<string> TextAsync(string file) =>
+    private Task<string> ReadTextAsync(string file) =>
         File.ReadAllTextAsync(Path.Combine(build.Root, "Fixed", file), TestContext.Current.CancellationToken);
 }

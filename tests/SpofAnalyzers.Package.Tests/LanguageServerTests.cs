@@ -7,7 +7,7 @@ using System.Text.Json.Nodes;
 namespace SpofAnalyzers.Package.Tests;
 
 /// <summary>
-/// What an editor shows: the packed package in a language server that is driven over its standard streams as an editor drives it.
+/// Tests the editor experience by loading the package in a language server and driving it over its standard streams.
 /// </summary>
 [Collection(nameof(ConsumerBuild))]
 public sealed class LanguageServerTests(ConsumerBuild build)
@@ -15,7 +15,7 @@ public sealed class LanguageServerTests(ConsumerBuild build)
     private const string Fixed = "new HttpClient(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) })";
 
     [Fact]
-    public async Task An_editor_shows_the_squiggle_the_message_and_the_fix_of_text_that_is_not_saved()
+    public async Task An_editor_shows_the_diagnostic_message_and_fix_for_unsaved_text()
     {
         var folder = Path.Combine(build.Root, "NoConfiguration");
         var uri = new Uri(Path.Combine(folder, "Program.cs")).AbsoluteUri;
@@ -29,16 +29,16 @@ public sealed class LanguageServerTests(ConsumerBuild build)
             "net10.0",
             "SpofAnalyzers.LanguageServer.dll"
         );
-        using var process = Process.Start(DotNet.StartInfo(build.Root, build.Packages, server))!;
+        using var process = Process.Start(DotNet.CreateStartInfo(build.Root, build.Packages, server))!;
         var errors = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
         var client = new Client(process);
 
-        var capabilities = await client.AskAsync(
+        var capabilities = await client.SendRequestAsync(
             "initialize",
             new JsonObject { ["rootUri"] = new Uri(folder).AbsoluteUri, ["capabilities"] = new JsonObject() }
         );
         Assert.True((bool)capabilities!["capabilities"]!["codeActionProvider"]!);
-        await client.TellAsync(
+        await client.SendNotificationAsync(
             "textDocument/didOpen",
             new JsonObject
             {
@@ -52,17 +52,17 @@ public sealed class LanguageServerTests(ConsumerBuild build)
             }
         );
 
-        var report = await client.AskAsync(
+        var report = await client.SendRequestAsync(
             "textDocument/diagnostic",
             new JsonObject { ["textDocument"] = new JsonObject { ["uri"] = uri } }
         );
         var squiggle = Assert.Single(report!["items"]!.AsArray(), d => (string?)d!["code"] == "SPOF3006")!;
-        Assert.Equal("new HttpClient()", TextAt(typed, squiggle["range"]!));
+        Assert.Equal("new HttpClient()", GetTextInRange(typed, squiggle["range"]!));
         Assert.Equal(3, (int)squiggle["severity"]!);
         Assert.StartsWith("'JustTyped' keeps its connections", (string?)squiggle["message"], StringComparison.Ordinal);
-        Assert.Equal(Checkout.PageOf("SPOF3006"), (string?)squiggle["codeDescription"]!["href"]);
+        Assert.Equal(Checkout.GetRulePageUrl("SPOF3006"), (string?)squiggle["codeDescription"]!["href"]);
 
-        var actions = await client.AskAsync(
+        var actions = await client.SendRequestAsync(
             "textDocument/codeAction",
             new JsonObject
             {
@@ -78,8 +78,8 @@ public sealed class LanguageServerTests(ConsumerBuild build)
             Apply(typed, action["edit"]!["changes"]![uri]!.AsArray())
         );
 
-        await client.AskAsync("shutdown", null);
-        await client.TellAsync("exit", null);
+        await client.SendRequestAsync("shutdown", null);
+        await client.SendNotificationAsync("exit", null);
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.True(process.ExitCode == 0, await errors);
     }
@@ -87,14 +87,19 @@ public sealed class LanguageServerTests(ConsumerBuild build)
     private static string Apply(string text, JsonArray edits) =>
         edits
             .Select(e =>
-                (Start: Offset(text, e!["range"]!["start"]!), End: Offset(text, e["range"]!["end"]!), New: (string)e["newText"]!)
+                (
+                    Start: GetOffset(text, e!["range"]!["start"]!),
+                    End: GetOffset(text, e["range"]!["end"]!),
+                    New: (string)e["newText"]!
+                )
             )
             .OrderByDescending(e => e.Start)
             .Aggregate(text, (t, e) => t[..e.Start] + e.New + t[e.End..]);
 
-    private static string TextAt(string text, JsonNode range) => text[Offset(text, range["start"]!)..Offset(text, range["end"]!)];
+    private static string GetTextInRange(string text, JsonNode range) =>
+        text[GetOffset(text, range["start"]!)..GetOffset(text, range["end"]!)];
 
-    private static int Offset(string text, JsonNode position)
+    private static int GetOffset(string text, JsonNode position)
     {
         var at = 0;
         for (var line = (int)position["line"]!; line > 0; line--)
@@ -110,7 +115,7 @@ public sealed class LanguageServerTests(ConsumerBuild build)
     {
         private int _id;
 
-        public async Task<JsonNode?> AskAsync(string method, JsonNode? parameters)
+        public async Task<JsonNode?> SendRequestAsync(string method, JsonNode? parameters)
         {
             var id = ++_id;
             await SendAsync(
@@ -128,7 +133,7 @@ public sealed class LanguageServerTests(ConsumerBuild build)
             return answer["result"];
         }
 
-        public Task TellAsync(string method, JsonNode? parameters) =>
+        public Task SendNotificationAsync(string method, JsonNode? parameters) =>
             SendAsync(
                 new JsonObject
                 {

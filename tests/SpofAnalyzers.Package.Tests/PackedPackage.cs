@@ -5,7 +5,9 @@ using SpofAnalyzers.Package.Tests;
 
 namespace SpofAnalyzers.Package.Tests;
 
-/// <summary>The packages, packed once for all tests from what was built with them, under a version that no cache knows.</summary>
+/// <summary>
+/// Packs the packages once for all tests from the current build output, with a version that is not in any cache.
+/// </summary>
 public sealed class PackedPackage : IAsyncLifetime
 {
     public string Folder { get; } = Directory.CreateTempSubdirectory("spof-package-").FullName;
@@ -14,8 +16,8 @@ public sealed class PackedPackage : IAsyncLifetime
 
     public string Feed => Path.Combine(Folder, "feed");
 
-    /// <summary>The packed files of a package in a folder.</summary>
-    public string Content(string id) => Path.Combine(Folder, id);
+    /// <summary>Returns the folder that contains the files of a package.</summary>
+    public string GetContentFolder(string id) => Path.Combine(Folder, id);
 
     public async ValueTask InitializeAsync()
     {
@@ -35,7 +37,7 @@ public sealed class PackedPackage : IAsyncLifetime
                 "-p:PackageVersion=" + Version
             );
             Assert.True(packed.ExitCode == 0, packed.Output);
-            await ZipFile.ExtractToDirectoryAsync(Path.Combine(Feed, $"{id}.{Version}.nupkg"), Content(id));
+            await ZipFile.ExtractToDirectoryAsync(Path.Combine(Feed, $"{id}.{Version}.nupkg"), GetContentFolder(id));
         }
     }
 

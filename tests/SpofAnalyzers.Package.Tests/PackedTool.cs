@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace SpofAnalyzers.Package.Tests;
 
-/// <summary>The tool, packed once for all tests as CONTRIBUTING.md tells it: the portable one, and the one for this machine.</summary>
+/// <summary>Packs the portable tool and the tool for this machine once for all tests, as CONTRIBUTING.md describes.</summary>
 public sealed class PackedTool : IAsyncLifetime
 {
     public const string Id = "SpofAnalyzers.Tool";
@@ -23,14 +23,20 @@ public sealed class PackedTool : IAsyncLifetime
         + "-"
         + RuntimeInformation.OSArchitecture.ToString().ToLowerInvariant();
 
-    /// <summary>True where the package for this machine is machine code, as in a release: compiling that takes minutes and a C linker, so it is asked for.</summary>
+    /// <summary>
+    /// True if the package for this machine uses Native AOT, as in a release. This is opt-in because it takes minutes and
+    /// requires a C linker.
+    /// </summary>
     public static bool IsNative { get; } = Environment.GetEnvironmentVariable("SPOF_TEST_NATIVE") == "1";
 
-    /// <summary>Where the tool lies in a package.</summary>
-    public static string Program(string runtime) => $"tools/{(IsNative && runtime == Runtime ? "any" : "net10.0")}/{runtime}/";
+    /// <summary>Returns the folder of the tool inside a package.</summary>
+    public static string GetToolFolder(string runtime) =>
+        $"tools/{(IsNative && runtime == Runtime ? "any" : "net10.0")}/{runtime}/";
 
-    /// <summary>The packed file for a runtime; for an empty one, the package that people name.</summary>
-    public string Package(string runtime) =>
+    /// <summary>
+    /// Returns the package file for a runtime, or the top-level package that users install if the runtime is empty.
+    /// </summary>
+    public string GetPackagePath(string runtime) =>
         Path.Combine(Feed, $"{Id}.{(runtime.Length == 0 ? "" : runtime + ".")}{Version}.nupkg");
 
     public async ValueTask InitializeAsync()
@@ -41,7 +47,7 @@ public sealed class PackedTool : IAsyncLifetime
             await PackAsync("-p:Native=true");
         }
 
-        await ZipFile.ExtractToDirectoryAsync(Package("any"), Path.Combine(Folder, "any"));
+        await ZipFile.ExtractToDirectoryAsync(GetPackagePath("any"), Path.Combine(Folder, "any"));
     }
 
     private async Task PackAsync(params string[] options)
@@ -64,7 +70,9 @@ public sealed class PackedTool : IAsyncLifetime
         Assert.True(packed.ExitCode == 0, packed.Output);
     }
 
-    /// <summary>Runs the SDK as somebody who has never used it, in a folder of that person, with the packed tool as the only source of packages.</summary>
+    /// <summary>
+    /// Runs the SDK as a first-time user, in that user's folder, with the packed tool as the only package source.
+    /// </summary>
     internal Task<DotNetResult> RunAsync(string user, params string[] arguments)
     {
         var home = Directory.CreateDirectory(Path.Combine(Folder, user)).FullName;
@@ -72,7 +80,7 @@ public sealed class PackedTool : IAsyncLifetime
             Path.Combine(home, "nuget.config"),
             $"""<configuration><packageSources><clear /><add key="packed" value="{Feed}" /></packageSources></configuration>"""
         );
-        var start = DotNet.StartInfo(home, Path.Combine(home, "packages"), arguments);
+        var start = DotNet.CreateStartInfo(home, Path.Combine(home, "packages"), arguments);
         start.Environment["DOTNET_CLI_HOME"] = home;
         start.Environment["DOTNET_GENERATE_ASPNET_CERTIFICATE"] = "false";
         return DotNet.RunAsync(start);

@@ -5,7 +5,7 @@ using SpofAnalyzers.Rules;
 
 namespace SpofAnalyzers.Package.Tests;
 
-/// <summary>The packed presets say of every rule what its descriptor leads to expect.</summary>
+/// <summary>Verifies that the packed presets agree with the descriptor of every rule.</summary>
 public sealed class PresetTests(PackedPackage package)
 {
     private static readonly string[] Flagships = ["SPOF1001", "SPOF2001", "SPOF3001", "SPOF4001"];
@@ -40,13 +40,14 @@ public sealed class PresetTests(PackedPackage package)
             .OrderBy(d => d.Id, StringComparer.Ordinal),
     ];
 
-    /// <summary>What each preset says about a rule; null where it says nothing.</summary>
+    /// <summary>The severity that each preset sets for a rule, or null if it sets none.</summary>
     private static readonly Dictionary<string, Func<DiagnosticDescriptor, string?>> Presets = new(StringComparer.Ordinal)
     {
         ["none"] = _ => "none",
         ["minimal"] = rule => Flagships.Contains(rule.Id) ? "default" : "none",
         ["default"] = _ => null,
-        // "default" keeps the severity that the rule chooses for the case, and takes it out of what is set for a whole category.
+        // "default" keeps the severity that the rule chooses for each diagnostic and exempts the rule from a category-wide
+        // setting.
         ["recommended"] = rule =>
             Recommended.Contains(rule.Id) ? "warning"
             : rule.IsEnabledByDefault ? "default"
@@ -59,9 +60,11 @@ public sealed class PresetTests(PackedPackage package)
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_preset_follows_from_the_rules(string name)
+    public void A_preset_matches_the_rule_descriptors(string name)
     {
-        var lines = File.ReadAllLines(Path.Combine(package.Content("SpofAnalyzers"), "build", "presets", name + ".globalconfig"));
+        var lines = File.ReadAllLines(
+            Path.Combine(package.GetContentFolder("SpofAnalyzers"), "build", "presets", name + ".globalconfig")
+        );
         Assert.Equal(["is_global = true", "global_level = -1"], lines[..2]);
         Assert.Equal(
             Rules.Where(r => Presets[name](r) is not null).Select(r => $"dotnet_diagnostic.{r.Id}.severity = {Presets[name](r)}"),

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace SpofAnalyzers.Package.Tests;
 
-/// <summary>The tool as people get it: what is in its packages, and that each way to install it gives a <c>spof</c> that scans.</summary>
+/// <summary>Verifies the contents of the tool packages, and that every installation method gives a working <c>spof</c>.</summary>
 public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClassFixture<PackedTool>
 {
     private const string Assemblies = """
@@ -46,13 +46,13 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
 
     public static TheoryData<string> Packages => ["", PackedTool.Runtime, "any"];
 
-    /// <summary>No symbols, no documentation files, nothing for the desktop, no files of other runtimes.</summary>
+    /// <summary>A package must not contain symbols, documentation files, desktop files, or files for other runtimes.</summary>
     [Theory]
     [MemberData(nameof(Packages))]
     public void A_package_holds_what_a_scan_needs_and_nothing_else(string runtime)
     {
-        using var package = ZipFile.OpenRead(tool.Package(runtime));
-        var program = PackedTool.Program(runtime);
+        using var package = ZipFile.OpenRead(tool.GetPackagePath(runtime));
+        var program = PackedTool.GetToolFolder(runtime);
         string[] wanted = runtime switch
         {
             "" => ["tools/any/any/DotnetToolSettings.xml"],
@@ -94,9 +94,9 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
     }
 
     [Fact]
-    public void The_work_of_others_that_it_runs_with_is_named_with_its_licence()
+    public void Bundled_third_party_components_are_listed_with_their_licenses()
     {
-        using var package = ZipFile.OpenRead(tool.Package("any"));
+        using var package = ZipFile.OpenRead(tool.GetPackagePath("any"));
         using var reader = new StreamReader(package.GetEntry("tools/net10.0/any/libraries/THIRD-PARTY-NOTICES.txt")!.Open());
         var notices = reader.ReadToEnd().ReplaceLineEndings(" ");
         Assert.All(
@@ -110,9 +110,9 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
 
     /// <summary>The SDK that installs the package chooses from this list.</summary>
     [Fact]
-    public void The_package_that_people_name_leads_to_one_for_each_runtime()
+    public void The_top_level_package_references_a_package_for_each_runtime()
     {
-        using var package = ZipFile.OpenRead(tool.Package(""));
+        using var package = ZipFile.OpenRead(tool.GetPackagePath(""));
         using var settings = package.GetEntry("tools/any/any/DotnetToolSettings.xml")!.Open();
         var document = XDocument.Load(settings);
         Assert.Equal(["spof"], document.Descendants("Command").Select(c => c.Attribute("Name")!.Value));
@@ -125,7 +125,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
     }
 
     [Fact]
-    public async Task It_installs_as_a_global_tool_and_scans()
+    public async Task The_tool_installs_globally_and_scans()
     {
         var bin = Path.Combine(tool.Folder, "global", "bin");
         var installed = await tool.RunAsync(
@@ -148,7 +148,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
                     tool.Version,
                     $"{PackedTool.Id}.{PackedTool.Runtime}".ToLowerInvariant(),
                     tool.Version,
-                    PackedTool.Program(PackedTool.Runtime),
+                    PackedTool.GetToolFolder(PackedTool.Runtime),
                     Executable
                 )
             ),
@@ -159,7 +159,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
 
     /// <summary>One person adds it to the repository, the next one restores it.</summary>
     [Fact]
-    public async Task It_installs_as_a_tool_of_a_repository_and_scans()
+    public async Task The_tool_installs_as_a_local_tool_and_scans()
     {
         foreach (
             var arguments in new[]
@@ -183,16 +183,19 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         AssertScanned(await tool.RunAsync("next", "spof", "scan", Sample, "--no-cache"));
     }
 
-    /// <summary>What <c>dnx</c> does: the script beside the SDK calls this.</summary>
+    /// <summary>Runs the command that the SDK's <c>dnx</c> script calls.</summary>
     [Fact]
-    public async Task It_runs_once_without_being_installed() =>
+    public async Task The_tool_runs_without_being_installed() =>
         AssertScanned(
             await tool.RunAsync("once", "dnx", "--yes", $"{PackedTool.Id}@{tool.Version}", "scan", Sample, "--no-cache")
         );
 
-    /// <summary>The portable one serves where a runtime has no package of its own. Neither misses what its package leaves out, not even to read the log of a build.</summary>
+    /// <summary>
+    /// The portable package is used for runtimes without their own package. Neither package needs the files that it omits, even
+    /// to read a build log.
+    /// </summary>
     [Fact]
-    public async Task The_portable_one_and_that_of_this_runtime_say_the_same()
+    public async Task The_portable_and_runtime_specific_tools_give_the_same_output()
     {
         var project = Directory.CreateDirectory(Path.Combine(tool.Folder, "logged")).FullName;
         await File.WriteAllTextAsync(
@@ -232,11 +235,11 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         }
     }
 
-    /// <summary>A forge or a gallery shows the page of a package without the files around it.</summary>
+    /// <summary>A Git host or a package gallery shows the readme without the files around it.</summary>
     [Fact]
-    public void Every_package_has_a_page_an_icon_and_links_that_lead_to_files_of_the_repository()
+    public void Every_package_has_a_readme_an_icon_and_valid_links_to_repository_files()
     {
-        string[] packages = [tool.Package(""), .. Directory.GetFiles(analyzers.Feed, "SpofAnalyzers.*.nupkg")];
+        string[] packages = [tool.GetPackagePath(""), .. Directory.GetFiles(analyzers.Feed, "SpofAnalyzers.*.nupkg")];
         Assert.Equal(3, packages.Length);
         foreach (var path in packages)
         {

@@ -3,7 +3,7 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests;
 
-/// <summary>The namespaces of the analyzers use each other in one direction.</summary>
+/// <summary>Verifies that dependencies between the analyzer namespaces go in one direction.</summary>
 public sealed partial class LayerTests
 {
     private static readonly string[] Layers =
@@ -23,9 +23,9 @@ public sealed partial class LayerTests
     ];
 
     [Fact]
-    public void A_namespace_uses_only_those_before_it()
+    public void A_namespace_uses_only_lower_layers()
     {
-        var root = Checkout.Folder("src", "SpofAnalyzers");
+        var root = Checkout.GetFolder("src", "SpofAnalyzers");
         var wrong = Directory
             .GetDirectories(root)
             .Select(f => Path.GetFileName(f)!)
@@ -36,7 +36,7 @@ public sealed partial class LayerTests
             )
             .SelectMany(
                 f =>
-                    Used()
+                    GetUsedNamespaceRegex()
                         .Matches(File.ReadAllText(f.File))
                         .Select(m => m.Groups[1].Value)
                         .Where(used => Array.IndexOf(Layers, used) > Array.IndexOf(Layers, f.Layer)),
@@ -46,5 +46,5 @@ public sealed partial class LayerTests
     }
 
     [GeneratedRegex(@"\bSpofAnalyzers\.(\w+)(?=[;.])")]
-    private static partial Regex Used();
+    private static partial Regex GetUsedNamespaceRegex();
 }

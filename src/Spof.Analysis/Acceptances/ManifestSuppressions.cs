@@ -6,7 +6,7 @@ namespace Spof.Analysis.Acceptances;
 internal static class ManifestSuppressions
 {
     /// <summary>The equivalent checks of other scanners, by graph rule ID. Resource rules list their own equivalents.</summary>
-    private static readonly Dictionary<string, string[]> Peers = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string[]> EquivalentChecksByRule = new(StringComparer.Ordinal)
     {
         ["SPOF7001"] = ["kube-linter:minimum-three-replicas", "kube-score:deployment-replicas"],
         ["SPOF7003"] =
@@ -27,18 +27,18 @@ internal static class ManifestSuppressions
             return assessment;
         }
 
-        var inFile = system.Suppressions.ToLookup(s => s.At.Path, StringComparer.Ordinal);
-        var declared = system
+        var suppressionsByFile = system.Suppressions.ToLookup(s => s.At.Path, StringComparer.Ordinal);
+        var declarations = system
             .Targets.SelectMany(t => t.Components, (t, c) => (t.Id, Component: c))
             .ToLookup(c => ((string?)c.Id, c.Component.Id), c => c.Component.Evidence.Take(1));
-        var ofRedundancy = assessment
-            .Findings.Where(f => ResourceFindings.OfRedundancy.Contains(f.RuleId))
+        var redundancyFindings = assessment
+            .Findings.Where(f => ResourceFindings.RedundancyRuleIds.Contains(f.RuleId))
             .ToLookup(f => (f.TargetId, f.NodeId));
-        Finding[] findings = [.. assessment.Findings.Select(Marked)];
+        Finding[] findings = [.. assessment.Findings.Select(ApplySuppressions)];
         var stale = system
             .Suppressions.Where(s => s.Stated is not null)
             .ExceptBy(findings.Select(f => f.Stated), s => s.Stated)
-            .Select(s => new Remark(
+            .Select(s => new SettingRemark(
                 s.At,
                 $"the acceptance of '{s.Check}' is stale: there is no such finding about this resource; remove it",
                 IsError: false
@@ -48,12 +48,14 @@ internal static class ManifestSuppressions
             });
         return assessment with { Findings = [.. findings], System = system with { Remarks = [.. system.Remarks, .. stale] } };
 
-        Finding Marked(Finding finding)
+        Finding ApplySuppressions(Finding finding)
         {
             var suppressions = FindSuppressions(finding);
-            var equivalentChecks = (finding.StopsAlone ? ofRedundancy[(finding.TargetId, finding.NodeId)] : [finding])
-                .SelectMany(f => f.Properties.GetValueOrDefault(ResourceFindings.OtherScanners, "").Split(' '))
-                .Concat(Peers.GetValueOrDefault(finding.RuleId, []));
+            var equivalentChecks = (
+                finding.IsCertainSingleFailure ? redundancyFindings[(finding.TargetId, finding.NodeId)] : [finding]
+            )
+                .SelectMany(f => f.Properties.GetValueOrDefault(ResourceFindings.OtherScannersProperty, "").Split(' '))
+                .Concat(EquivalentChecksByRule.GetValueOrDefault(finding.RuleId, []));
             var otherScannerSuppression = Array.Find(suppressions, s => s.Stated is null && equivalentChecks.Contains(s.Check));
             return finding with
             {
@@ -72,11 +74,11 @@ internal static class ManifestSuppressions
 
             return
             [
-                .. declared[(finding.TargetId, finding.NodeId)]
+                .. declarations[(finding.TargetId, finding.NodeId)]
                     .SelectMany(e => e)
-                    .Append(finding.Place)
+                    .Append(finding.PrimaryEvidence)
                     .OfType<Evidence>()
-                    .SelectMany(e => inFile[e.At.Path].Where(s => s.Covers(e.At))),
+                    .SelectMany(e => suppressionsByFile[e.At.Path].Where(s => s.AppliesTo(e.At))),
             ];
         }
     }

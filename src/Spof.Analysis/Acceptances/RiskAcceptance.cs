@@ -12,21 +12,22 @@ internal static class RiskAcceptance
     private const int GraceDays = 14;
 
     /// <summary>The key used in place of a target ID for code findings that belong to no target.</summary>
-    private const string CodeAlone = "";
+    private const string NoTargetKey = "";
 
     public static Assessment Apply(Assessment assessment, AcceptedRisks risks, DateOnly today)
     {
         var findings = assessment.Findings.ToArray();
         var remarks = risks.Remarks.ToList();
-        var nodes = NodesByTarget(assessment);
-        var taken = new Dictionary<int, RiskEntry>();
+        var nodes = GetNamedNodesByTarget(assessment);
+        var entryByFindingIndex = new Dictionary<int, RiskEntry>();
         foreach (var entry in risks.Entries)
         {
             try
             {
                 if (
-                    Note(entry, Accept(assessment, findings, taken, nodes, entry, today)) is { } note
-                    && !(note.IsStale && (risks.IsAskedInPart || IsAboutChange(entry)))
+                    CreateEntryRemark(entry, ApplyEntry(assessment, findings, entryByFindingIndex, nodes, entry, today))
+                        is { } note
+                    && !(note.IsStale && (risks.IsPartialAnalysis || IsForChangeRule(entry)))
                 )
                 {
                     remarks.Add(note);
@@ -34,21 +35,25 @@ internal static class RiskAcceptance
             }
             catch (SettingsException problem)
             {
-                remarks.Add(AcceptedRisks.Void(problem));
+                remarks.Add(AcceptedRisks.CreateInvalidEntryRemark(problem));
             }
         }
 
-        for (var i = 0; i < findings.Length && !risks.IsIgnored; i++)
+        for (var i = 0; i < findings.Length && !risks.ShouldIgnoreAcceptances; i++)
         {
-            if (!taken.ContainsKey(i) && findings[i].Stated is { } stated)
+            if (!entryByFindingIndex.ContainsKey(i) && findings[i].Stated is { } stated)
             {
                 try
                 {
-                    findings[i] = With(findings[i], StatedRisk.RiskOfStated(stated, findings[i], today), today);
+                    findings[i] = ApplyAcceptance(
+                        findings[i],
+                        InlineAcceptanceConverter.ToRiskEntry(stated, findings[i], today),
+                        today
+                    );
                 }
                 catch (SettingsException problem)
                 {
-                    remarks.Add(AcceptedRisks.Void(problem));
+                    remarks.Add(AcceptedRisks.CreateInvalidEntryRemark(problem));
                 }
             }
         }
@@ -68,66 +73,69 @@ internal static class RiskAcceptance
     /// The number of matching findings, the affected entry points that the entry does not cover, and an earlier entry that
     /// matches the same finding.
     /// </returns>
-    private static (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) Accept(
+    private static (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) ApplyEntry(
         Assessment assessment,
         Finding[] findings,
-        Dictionary<int, RiskEntry> taken,
+        Dictionary<int, RiskEntry> entryByFindingIndex,
         Dictionary<string, NamedNode[]> nodes,
         RiskEntry entry,
         DateOnly today
     )
     {
-        var meant = new Dictionary<string, ImmutableArray<string>>(StringComparer.Ordinal);
-        var about = new List<int>();
+        var nodeIdsByTarget = new Dictionary<string, ImmutableArray<string>>(StringComparer.Ordinal);
+        var matchingIndexes = new List<int>();
         for (var i = 0; i < findings.Length; i++)
         {
             if (
-                IsAbout(findings[i], entry)
+                IsFingerprintAndRuleMatch(findings[i], entry)
                 && (
                     entry.Node is not { } node
                     || findings[i].NodeId == node
-                    || MeantIn(findings[i].TargetId ?? CodeAlone).Contains(findings[i].NodeId)
+                    || ResolveNodeIds(findings[i].TargetId ?? NoTargetKey).Contains(findings[i].NodeId)
                 )
             )
             {
-                about.Add(i);
+                matchingIndexes.Add(i);
             }
         }
 
-        if (entry.Rule is null && about.Count > 1)
+        if (entry.Rule is null && matchingIndexes.Count > 1)
         {
-            throw new SettingsException(entry.At, $"'finding' {entry.Finding} matches {about.Count} findings; use more digits");
+            throw new SettingsException(
+                entry.Location,
+                $"'finding' {entry.FingerprintPrefix} matches {matchingIndexes.Count} findings; use more digits"
+            );
         }
 
-        var leftOut = ImmutableArray.CreateBuilder<string>();
-        RiskEntry? other = null;
-        foreach (var i in about)
+        var uncoveredEntryPoints = ImmutableArray.CreateBuilder<string>();
+        RiskEntry? duplicate = null;
+        foreach (var i in matchingIndexes)
         {
-            var open = StopsBeyond(assessment.System, findings[i], entry).ToArray();
-            leftOut.AddRange(open);
-            if (open.Length > 0)
+            var uncovered = GetUncoveredEntryPoints(assessment.System, findings[i], entry).ToArray();
+            uncoveredEntryPoints.AddRange(uncovered);
+            if (uncovered.Length > 0)
             {
                 continue;
             }
 
-            var isRepeated = taken.TryGetValue(i, out var earlier);
-            other ??= earlier;
-            if (!isRepeated || entry.Until > earlier!.Until)
+            var isRepeated = entryByFindingIndex.TryGetValue(i, out var earlier);
+            duplicate ??= earlier;
+            if (!isRepeated || entry.ExpiryDate > earlier!.ExpiryDate)
             {
-                taken[i] = entry;
-                findings[i] = With(assessment.Findings[i], entry, today);
+                entryByFindingIndex[i] = entry;
+                findings[i] = ApplyAcceptance(assessment.Findings[i], entry, today);
             }
         }
 
-        return (about.Count, leftOut.ToImmutable(), other);
+        return (matchingIndexes.Count, uncoveredEntryPoints.ToImmutable(), duplicate);
 
-        ImmutableArray<string> MeantIn(string target)
+        ImmutableArray<string> ResolveNodeIds(string target)
         {
-            var ids = meant.GetOrAdd(target, _ => NodeNames.Find(nodes[target], entry.Node!));
+            var ids = nodeIdsByTarget.GetOrAdd(target, _ => NodeNameResolver.Find(nodes[target], entry.Node!));
             if (ids.Length > 1)
             {
                 throw new SettingsException(
-                    entry.At,
+                    entry.Location,
                     $"'node' {entry.Node} matches several components{(target.Length > 0 ? " of " + target : "")}: {string.Join(", ", ids)}"
                 );
             }
@@ -136,13 +144,16 @@ internal static class RiskAcceptance
         }
     }
 
-    private static Remark? Note(RiskEntry entry, (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) accepted)
+    private static SettingRemark? CreateEntryRemark(
+        RiskEntry entry,
+        (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) accepted
+    )
     {
         if (accepted.Found == 0)
         {
-            return new Remark(
-                entry.At,
-                $"the acceptance of {entry.Subject} is stale: there is no such finding; remove the entry",
+            return new SettingRemark(
+                entry.Location,
+                $"the acceptance of {entry.FindingDescription} is stale: there is no such finding; remove the entry",
                 IsError: false
             )
             {
@@ -152,18 +163,18 @@ internal static class RiskAcceptance
 
         if (accepted.LeftOut.Length > 0)
         {
-            return new Remark(
-                entry.At,
-                $"the acceptance of {entry.Subject} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stays open",
+            return new SettingRemark(
+                entry.Location,
+                $"the acceptance of {entry.FindingDescription} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stays open",
                 IsError: false
             );
         }
 
         if (accepted.Other is { } other)
         {
-            return new Remark(
-                entry.At,
-                $"the acceptance of {entry.Subject} repeats that of {other.Subject} ({other.At}); the later expiry date applies",
+            return new SettingRemark(
+                entry.Location,
+                $"the acceptance of {entry.FindingDescription} repeats that of {other.FindingDescription} ({other.Location}); the later expiry date applies",
                 IsError: false
             );
         }
@@ -175,25 +186,28 @@ internal static class RiskAcceptance
     /// Returns true if the entry accepts a finding that only a baseline comparison reports. A plain scan cannot tell whether
     /// such an entry is stale.
     /// </summary>
-    private static bool IsAboutChange(RiskEntry entry) => entry.Rule is { } rule && ChangeRules.Contains(rule.ToUpperInvariant());
+    private static bool IsForChangeRule(RiskEntry entry) =>
+        entry.Rule is { } rule && ChangeRuleIds.Contains(rule.ToUpperInvariant());
 
-    private static bool IsAbout(Finding finding, RiskEntry entry) =>
-        (entry.Finding is null || finding.Fingerprint.StartsWith(entry.Finding, StringComparison.OrdinalIgnoreCase))
-        && (entry.Rule is null || finding.RuleId.Equals(entry.Rule, StringComparison.OrdinalIgnoreCase));
+    private static bool IsFingerprintAndRuleMatch(Finding finding, RiskEntry entry) =>
+        (
+            entry.FingerprintPrefix is null
+            || finding.Fingerprint.StartsWith(entry.FingerprintPrefix, StringComparison.OrdinalIgnoreCase)
+        ) && (entry.Rule is null || finding.RuleId.Equals(entry.Rule, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>
     /// Returns the nodes that an entry can refer to in each target. This includes the nodes of double failures and code findings,
     /// which are not components.
     /// </summary>
-    private static Dictionary<string, NamedNode[]> NodesByTarget(Assessment assessment)
+    private static Dictionary<string, NamedNode[]> GetNamedNodesByTarget(Assessment assessment)
     {
         var targets = assessment.System.Targets.ToDictionary(t => t.Id, StringComparer.Ordinal);
         return assessment
-            .Findings.GroupBy(f => f.TargetId ?? CodeAlone, StringComparer.Ordinal)
+            .Findings.GroupBy(f => f.TargetId ?? NoTargetKey, StringComparer.Ordinal)
             .ToDictionary(
                 g => g.Key,
                 g =>
-                    (targets.TryGetValue(g.Key, out var target) ? NamedNode.AllInTarget(target) : [])
+                    (targets.TryGetValue(g.Key, out var target) ? NamedNode.GetAllInTarget(target) : [])
                         .Concat(g.Select(f => new NamedNode(f.NodeId, f.NodeName, [])))
                         .DistinctBy(n => n.Id)
                         .ToArray(),
@@ -202,7 +216,7 @@ internal static class RiskAcceptance
     }
 
     /// <summary>Returns the names of the entry points that the finding takes down and that the entry does not cover.</summary>
-    private static IEnumerable<string> StopsBeyond(SystemModel system, Finding finding, RiskEntry entry)
+    private static IEnumerable<string> GetUncoveredEntryPoints(SystemModel system, Finding finding, RiskEntry entry)
     {
         var entryPoints = system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)?.EntryPoints ?? [];
         return entry.EntryPoints.IsEmpty
@@ -213,10 +227,10 @@ internal static class RiskAcceptance
                 .Select(e => e.Name);
     }
 
-    private static Finding With(Finding finding, RiskEntry entry, DateOnly today)
+    private static Finding ApplyAcceptance(Finding finding, RiskEntry entry, DateOnly today)
     {
-        var late = today.DayNumber - entry.Until.DayNumber;
-        var state = late switch
+        var daysOverdue = today.DayNumber - entry.ExpiryDate.DayNumber;
+        var state = daysOverdue switch
         {
             <= 0 => AcceptanceState.Accepted,
             <= GraceDays => AcceptanceState.Grace,
@@ -224,14 +238,14 @@ internal static class RiskAcceptance
         };
         var accepted = finding with
         {
-            Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.Until, entry.Ticket, entry.At)
+            Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.ExpiryDate, entry.Ticket, entry.Location)
             {
-                EndsSoon = late is <= 0 and > -GraceDays,
+                EndsSoon = daysOverdue is <= 0 and > -GraceDays,
             },
             Message =
                 state == AcceptanceState.Accepted
                     ? finding.Message
-                    : Findings.Messages.Limit($"{finding.Message} Its acceptance expired on {entry.Until:yyyy-MM-dd}."),
+                    : Findings.Messages.Shorten($"{finding.Message} Its acceptance expired on {entry.ExpiryDate:yyyy-MM-dd}."),
         };
         if (state == AcceptanceState.Grace && finding.Level > FindingLevel.Warning)
         {

@@ -6,7 +6,7 @@ namespace Spof.Analysis.Acceptances;
 public sealed record RiskEntry
 {
     /// <summary>The first 8 or more digits of the finding's fingerprint, or null when the rule and node identify it.</summary>
-    public string? Finding { get; init; }
+    public string? FingerprintPrefix { get; init; }
 
     public string? Rule { get; init; }
 
@@ -21,30 +21,30 @@ public sealed record RiskEntry
     public required string Reason { get; init; }
 
     /// <summary>The last day on which the acceptance is valid.</summary>
-    public required DateOnly Until { get; init; }
+    public required DateOnly ExpiryDate { get; init; }
 
     public string? Ticket { get; init; }
 
-    public required SourcePosition At { get; init; }
+    public required SourcePosition Location { get; init; }
 
     /// <summary>The maximum number of days for which a risk can be accepted.</summary>
-    private const int MaxDays = 365;
+    private const int MaxAcceptanceDays = 365;
 
     /// <summary>A description of the accepted finding, for use in messages.</summary>
-    public string Subject => Finding ?? $"{Rule} of '{Node}'";
+    public string FindingDescription => FingerprintPrefix ?? $"{Rule} of '{Node}'";
 
     /// <summary>Parses and validates the expiry date of an acceptance.</summary>
     /// <exception cref="SettingsException">The text is not a date, or the date is too far in the future.</exception>
-    public static DateOnly LastDay(string text, SourcePosition at, DateOnly today)
+    public static DateOnly ParseExpiryDate(string text, SourcePosition at, DateOnly today)
     {
         if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var until))
         {
             throw new SettingsException(at, $"'until' is not a date; write it as 2027-03-31");
         }
 
-        if (until.DayNumber - today.DayNumber > MaxDays)
+        if (until.DayNumber - today.DayNumber > MaxAcceptanceDays)
         {
-            throw new SettingsException(at, $"'until' is more than {MaxDays} days away");
+            throw new SettingsException(at, $"'until' is more than {MaxAcceptanceDays} days away");
         }
 
         return until;
@@ -54,16 +54,17 @@ public sealed record RiskEntry
 /// <summary>The contents of <c>.spof/risks.yml</c>.</summary>
 /// <param name="Entries">The valid entries, in file order.</param>
 /// <param name="Remarks">One remark for each invalid entry, naming the invalid field.</param>
-public sealed record AcceptedRisks(ImmutableArray<RiskEntry> Entries, ImmutableArray<Remark> Remarks)
+public sealed record AcceptedRisks(ImmutableArray<RiskEntry> Entries, ImmutableArray<SettingRemark> Remarks)
 {
     public static AcceptedRisks None { get; } = new([], []);
 
     /// <summary>True when all acceptances are ignored, including those in code and manifests.</summary>
-    public bool IsIgnored { get; init; }
+    public bool ShouldIgnoreAcceptances { get; init; }
 
     /// <summary>True when only part of the system is analyzed, so an entry without a finding is not necessarily stale.</summary>
-    public bool IsAskedInPart { get; init; }
+    public bool IsPartialAnalysis { get; init; }
 
     /// <summary>Creates the remark for an entry that is invalid because of <paramref name="problem"/>.</summary>
-    public static Remark Void(SettingsException problem) => new(problem.At, "the acceptance is invalid: " + problem.Problem);
+    public static SettingRemark CreateInvalidEntryRemark(SettingsException problem) =>
+        new(problem.At, "the acceptance is invalid: " + problem.Problem);
 }

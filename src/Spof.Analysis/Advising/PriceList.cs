@@ -9,52 +9,55 @@ public sealed record PriceList
     public string Unit { get; init; } = "units (one more instance of a service is 1)";
 
     /// <summary>The price of one more instance of a stateless component.</summary>
-    public double Instance { get; init; } = 1;
+    public double InstancePrice { get; init; } = 1;
 
     /// <summary>The price of one more replica of a data store, including its disk.</summary>
-    public double Store { get; init; } = 3;
+    public double StoreReplicaPrice { get; init; } = 3;
 
     /// <summary>The price of a contract with one more provider.</summary>
-    public double Provider { get; init; } = 3;
+    public double ProviderPrice { get; init; } = 3;
 
     /// <summary>The price of a code or configuration change that adds no instances.</summary>
-    public double Change { get; init; } = 1;
+    public double ChangePrice { get; init; } = 1;
 
     /// <summary>The price of one more instance of specific components, by component name or ID.</summary>
-    public IReadOnlyDictionary<string, double> Nodes { get; init; } = new Dictionary<string, double>();
+    public IReadOnlyDictionary<string, double> InstancePricesByComponent { get; init; } = new Dictionary<string, double>();
 
     /// <summary>
     /// Returns the price of the added instances and providers, plus the price of a change if anything else differs.
     /// </summary>
-    internal double Between(DeploymentTarget today, DeploymentTarget changed)
+    internal double ComputeChangeCost(DeploymentTarget original, DeploymentTarget changed)
     {
-        var before = today.Components.ToDictionary(c => c.Id, StringComparer.Ordinal);
-        var running = 0.0;
-        var isChange = !today.Dependencies.SequenceEqual(changed.Dependencies);
+        var before = original.Components.ToDictionary(c => c.Id, StringComparer.Ordinal);
+        var runningCost = 0.0;
+        var isChange = !original.Dependencies.SequenceEqual(changed.Dependencies);
         foreach (var component in changed.Components)
         {
-            if (!before.TryGetValue(component.Id, out var known))
+            if (!before.TryGetValue(component.Id, out var originalComponent))
             {
-                running += Provider;
+                runningCost += ProviderPrice;
             }
-            else if (!ReferenceEquals(known, component))
+            else if (!ReferenceEquals(originalComponent, component))
             {
-                var added = (component.Instances.Min ?? 1) - (known.Instances.Min ?? 1);
-                running += added * PriceOf(component);
+                var added = (component.Instances.Min ?? 1) - (originalComponent.Instances.Min ?? 1);
+                runningCost += added * GetInstancePrice(component);
                 isChange |= added == 0;
             }
         }
 
-        return running + (isChange ? Change : 0);
+        return runningCost + (isChange ? ChangePrice : 0);
     }
 
-    private double PriceOf(Component component)
+    private double GetInstancePrice(Component component)
     {
-        if (Nodes.TryGetValue(component.Name, out var price) || Nodes.TryGetValue(component.Id, out price))
+        if (
+            InstancePricesByComponent.TryGetValue(component.Name, out var price)
+            || InstancePricesByComponent.TryGetValue(component.Id, out price)
+        )
         {
             return price;
         }
 
-        return component.Kind.IsStore() ? Store : Instance;
+        return component.Kind.IsStore() ? StoreReplicaPrice : InstancePrice;
     }
 }

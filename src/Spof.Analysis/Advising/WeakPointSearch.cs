@@ -9,57 +9,57 @@ namespace Spof.Analysis.Advising;
 /// </summary>
 internal sealed class WeakPointSearch
 {
-    private readonly NeedIndex _needs;
-    private readonly List<KeptCutSets> _questions = [];
-    private readonly WeakPoints[] _ofEntryPoint;
+    private readonly DependencyAdjacency _needs;
+    private readonly List<IncrementalCutSetSolver> _cachedCutSets = [];
+    private readonly WeakPoints[] _weakPointsByEntryPoint;
     private readonly CancellationToken _cancellation;
 
     public WeakPointSearch(TargetIndex index, CancellationToken cancellation)
     {
-        _needs = new NeedIndex(index);
+        _needs = new DependencyAdjacency(index);
         _cancellation = cancellation;
-        _ofEntryPoint = [.. index.Target.EntryPoints.Select(_ => new WeakPoints())];
-        var events = EventTable.All(index);
+        _weakPointsByEntryPoint = [.. index.Target.EntryPoints.Select(_ => new WeakPoints())];
+        var eventTables = FailureEventTable.CreateAll(index);
         foreach (var mode in Modes.All)
         {
-            var graph = FunctionGraphBuilder.Build(index, mode, Reading.Favourable);
+            var graph = FunctionGraphBuilder.Build(index, mode, AnalysisCase.BestCase);
             var order = new EvaluationOrder(graph, Enumerable.Range(0, graph.FunctionCount));
-            foreach (var universe in events)
+            foreach (var eventTable in eventTables)
             {
-                var question = new KeptCutSets(graph, order, universe, cancellation);
-                _questions.Add(question);
-                for (var e = 0; e < _ofEntryPoint.Length; e++)
+                var cutSets = new IncrementalCutSetSolver(graph, order, eventTable, cancellation);
+                _cachedCutSets.Add(cutSets);
+                for (var e = 0; e < _weakPointsByEntryPoint.Length; e++)
                 {
-                    _ofEntryPoint[e].AddCuts(question.Families[e], question.Event);
+                    _weakPointsByEntryPoint[e].AddCutSets(cutSets.FamiliesByEntryPoint[e], cutSets.GetEvent);
                 }
             }
         }
 
-        Today = new WeakPoints();
-        Array.ForEach(_ofEntryPoint, Today.Merge);
+        BaselineWeakPoints = new WeakPoints();
+        Array.ForEach(_weakPointsByEntryPoint, BaselineWeakPoints.Merge);
     }
 
-    public WeakPoints Today { get; }
+    public WeakPoints BaselineWeakPoints { get; }
 
-    public WeakPoints After(DeploymentTarget changed)
+    public WeakPoints FindAfterChange(DeploymentTarget changed)
     {
-        if (ChangedPart.Between(_needs, changed) is not { } part)
+        if (AffectedSubgraph.FromChange(_needs, changed) is not { } part)
         {
-            return new WeakPointSearch(new TargetIndex(changed), _cancellation).Today;
+            return new WeakPointSearch(new TargetIndex(changed), _cancellation).BaselineWeakPoints;
         }
 
         var points = new WeakPoints();
-        foreach (var question in _questions)
+        foreach (var cutSets in _cachedCutSets)
         {
-            foreach (var family in question.After(part, _cancellation))
+            foreach (var family in cutSets.SolveSubgraph(part, _cancellation))
             {
-                points.AddCuts(family, e => question.Event(e, part));
+                points.AddCutSets(family, e => cutSets.GetEvent(e, part));
             }
         }
 
-        foreach (var untouched in Enumerable.Range(0, _ofEntryPoint.Length).Except(part.EntryPoints))
+        foreach (var untouched in Enumerable.Range(0, _weakPointsByEntryPoint.Length).Except(part.OriginalEntryPointIndexes))
         {
-            points.Merge(_ofEntryPoint[untouched]);
+            points.Merge(_weakPointsByEntryPoint[untouched]);
         }
 
         return points;

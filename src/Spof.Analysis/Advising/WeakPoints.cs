@@ -6,24 +6,28 @@ namespace Spof.Analysis.Advising;
 internal sealed class WeakPoints
 {
     /// <summary>The IDs of the components and domains whose failure takes down an entry point.</summary>
-    public HashSet<string> Singles { get; } = new(StringComparer.Ordinal);
+    public HashSet<string> SingleFailures { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
     /// The sorted ID pairs whose joint failure takes down an entry point. Two instances of one component have the same ID twice.
     /// </summary>
-    public HashSet<(string First, string Second)> Pairs { get; } = [];
+    public HashSet<(string First, string Second)> DoubleFailures { get; } = [];
 
-    public void AddCuts(CutFamily family, Func<int, FailureEvent> eventOf)
+    public void AddCutSets(CutSetFamily family, Func<int, FailureEvent> getEvent)
     {
-        Singles.UnionWith(family.Singles.Select(e => eventOf(e).NodeId));
-        Pairs.UnionWith(family.Pairs.Select(p => Pair(eventOf(CutFamily.First(p)).NodeId, eventOf(CutFamily.Second(p)).NodeId)));
+        SingleFailures.UnionWith(family.Singles.Select(e => getEvent(e).NodeId));
+        DoubleFailures.UnionWith(
+            family.Pairs.Select(p =>
+                CreateSortedPair(getEvent(CutSetFamily.GetFirstEvent(p)).NodeId, getEvent(CutSetFamily.GetSecondEvent(p)).NodeId)
+            )
+        );
     }
 
     public void Merge(WeakPoints other)
     {
-        Singles.UnionWith(other.Singles);
-        Pairs.UnionWith(other.Pairs);
+        SingleFailures.UnionWith(other.SingleFailures);
+        DoubleFailures.UnionWith(other.DoubleFailures);
     }
 
-    private static (string, string) Pair(string a, string b) => string.CompareOrdinal(a, b) <= 0 ? (a, b) : (b, a);
+    private static (string, string) CreateSortedPair(string a, string b) => string.CompareOrdinal(a, b) <= 0 ? (a, b) : (b, a);
 }

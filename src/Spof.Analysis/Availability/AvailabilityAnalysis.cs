@@ -6,33 +6,33 @@ namespace Spof.Analysis.Availability;
 /// <summary>Computes the availability of a target's entry points from fault trees, so shared dependencies count once.</summary>
 internal sealed class AvailabilityAnalysis
 {
-    private const int MostNodes = 1 << 16;
-    private const int LeastNodes = 1 << 14;
+    private const int MaxDiagramNodeLimit = 1 << 16;
+    private const int MinDiagramNodeLimit = 1 << 14;
 
     /// <summary>
     /// The maximum total number of events and gates in the fault trees of all entry points, for one mode. Solving that many takes
     /// about ten seconds. Only systems in which most components depend on thousands of others reach this limit.
     /// </summary>
-    private const int MostTreeNodes = 2_000_000;
+    private const int MaxTotalTreeNodes = 2_000_000;
 
-    private const string TooLarge = "the system is too large, so only the more critical entry points are estimated";
+    private const string SystemTooLargeReason = "the system is too large, so only the more critical entry points are estimated";
     private readonly TargetIndex _index;
-    private readonly EventFigures _figures;
+    private readonly EventProbabilities _figures;
     private readonly CancellationToken _cancellation;
 
     /// <summary>The solved trees of each entry point. Different modes and assumptions often produce the same tree.</summary>
-    private readonly List<SolvedEntryPoint>[] _solved;
-    private readonly UsedFigures _used;
-    private int _nodeLimit = MostNodes;
-    private int _room;
+    private readonly List<SolvedEntryPoint>[] _solvedTreesByEntryPoint;
+    private readonly AvailabilityFigureCollector _usedFigures;
+    private int _nodeLimit = MaxDiagramNodeLimit;
+    private int _remainingTreeNodes;
 
-    private AvailabilityAnalysis(TargetIndex index, AvailabilityFigures figures, CancellationToken cancellation)
+    private AvailabilityAnalysis(TargetIndex index, AvailabilityDefaults figures, CancellationToken cancellation)
     {
         _index = index;
-        _figures = new EventFigures(index, figures);
-        _used = new UsedFigures(_figures);
+        _figures = new EventProbabilities(index, figures);
+        _usedFigures = new AvailabilityFigureCollector(_figures);
         _cancellation = cancellation;
-        _solved = [.. index.Target.EntryPoints.Select(_ => new List<SolvedEntryPoint>())];
+        _solvedTreesByEntryPoint = [.. index.Target.EntryPoints.Select(_ => new List<SolvedEntryPoint>())];
     }
 
     /// <summary>Estimates the read and write availability of every entry point.</summary>
@@ -41,15 +41,15 @@ internal sealed class AvailabilityAnalysis
     /// <param name="cancellation">A token that cancels the operation.</param>
     public static AvailabilityAssessment Estimate(
         TargetIndex index,
-        AvailabilityFigures figures,
+        AvailabilityDefaults figures,
         CancellationToken cancellation = default
     )
     {
         var analysis = new AvailabilityAnalysis(index, figures, cancellation);
-        var read = analysis.EstimateMode(Mode.Read);
-        var write = index.WritesAsItReads
-            ? [.. read.Select(e => e with { Mode = Mode.Write })]
-            : analysis.EstimateMode(Mode.Write);
+        var read = analysis.EstimateMode(OperationMode.Read);
+        var write = index.AreReadAndWriteEquivalent
+            ? [.. read.Select(e => e with { Mode = OperationMode.Write })]
+            : analysis.EstimateMode(OperationMode.Write);
         return new AvailabilityAssessment
         {
             EntryPoints =
@@ -58,7 +58,7 @@ internal sealed class AvailabilityAnalysis
                     .Range(0, index.Target.EntryPoints.Length)
                     .SelectMany(e => (EntryPointAvailability[])[read[e], write[e]]),
             ],
-            Figures = analysis._used.All(),
+            Figures = analysis._usedFigures.GetUsedFigures(),
         };
     }
 
@@ -66,31 +66,34 @@ internal sealed class AvailabilityAnalysis
     /// Solves the fault tree of each entry point without computing ranges or downtime shares, for callers that compare many
     /// changed targets. Entry points that have no estimate are omitted.
     /// </summary>
-    public static Dictionary<(string EntryPointId, Mode Mode), SolvedEntryPoint> EstimatesOf(
+    public static Dictionary<(string EntryPointId, OperationMode Mode), SolvedEntryPoint> SolveEntryPoints(
         TargetIndex index,
-        AvailabilityFigures figures,
+        AvailabilityDefaults figures,
         CancellationToken cancellation = default
     )
     {
         var analysis = new AvailabilityAnalysis(index, figures, cancellation);
-        var estimates = new Dictionary<(string, Mode), SolvedEntryPoint>();
+        var estimates = new Dictionary<(string, OperationMode), SolvedEntryPoint>();
         foreach (var mode in Modes.Serving)
         {
             try
             {
-                var system = new SystemFigures(FunctionGraphBuilder.Build(index, mode, Reading.Favourable), analysis._figures);
+                var system = new QuantifiedSystemTree(
+                    FunctionGraphBuilder.Build(index, mode, AnalysisCase.BestCase),
+                    analysis._figures
+                );
                 var known = new Dictionary<int, SolvedEntryPoint>();
-                foreach (var e in analysis.MostCriticalFirst())
+                foreach (var e in analysis.ResetBudgetAndOrderEntryPoints())
                 {
-                    var top = system.Seen.TopOf(e);
+                    var top = system.PrunedTree.GetTopNode(e);
                     if (!known.TryGetValue(top, out var solved))
                     {
-                        if (analysis._room <= 0)
+                        if (analysis._remainingTreeNodes <= 0)
                         {
                             continue;
                         }
 
-                        known.Add(top, solved = analysis.Solve(system, e));
+                        known.Add(top, solved = analysis.SolveEntryPoint(system, e));
                     }
 
                     estimates[(index.Target.EntryPoints[e].Id, mode)] = solved;
@@ -105,54 +108,64 @@ internal sealed class AvailabilityAnalysis
         return estimates;
     }
 
-    private EntryPointAvailability[] EstimateMode(Mode mode)
+    private EntryPointAvailability[] EstimateMode(OperationMode mode)
     {
         var entryPoints = _index.Target.EntryPoints;
         try
         {
-            var favourable = new SystemFigures(FunctionGraphBuilder.Build(_index, mode, Reading.Favourable), _figures);
-            var unfavourable = new SystemFigures(FunctionGraphBuilder.Build(_index, mode, Reading.Unfavourable), _figures);
+            var favourable = new QuantifiedSystemTree(FunctionGraphBuilder.Build(_index, mode, AnalysisCase.BestCase), _figures);
+            var unfavourable = new QuantifiedSystemTree(
+                FunctionGraphBuilder.Build(_index, mode, AnalysisCase.WorstCase),
+                _figures
+            );
 
             // The estimate counts a dependency of unknown strength, so that knowing less never lowers the downtime.
-            var expected = _index.Target.Dependencies.Any(d => d.Strength == Strength.Unknown)
-                ? new SystemFigures(FunctionGraphBuilder.Build(_index, mode, Reading.Favourable, withUnknown: true), _figures)
+            var expected = _index.Target.Dependencies.Any(d => d.Strength == DependencyStrength.Unknown)
+                ? new QuantifiedSystemTree(
+                    FunctionGraphBuilder.Build(_index, mode, AnalysisCase.BestCase, includeUnknown: true),
+                    _figures
+                )
                 : favourable;
 
             // Entry points of the same component share one estimate.
-            var known = new Dictionary<(int, int, int), EntryPointAvailability>();
-            var answers = new EntryPointAvailability[entryPoints.Length];
-            foreach (var e in MostCriticalFirst())
+            var estimatesByTopNodes = new Dictionary<(int, int, int), EntryPointAvailability>();
+            var estimates = new EntryPointAvailability[entryPoints.Length];
+            foreach (var e in ResetBudgetAndOrderEntryPoints())
             {
-                var tops = (favourable.Seen.TopOf(e), expected.Seen.TopOf(e), unfavourable.Seen.TopOf(e));
-                if (!known.TryGetValue(tops, out var answer))
+                var tops = (
+                    favourable.PrunedTree.GetTopNode(e),
+                    expected.PrunedTree.GetTopNode(e),
+                    unfavourable.PrunedTree.GetTopNode(e)
+                );
+                if (!estimatesByTopNodes.TryGetValue(tops, out var estimate))
                 {
-                    answer =
-                        _room > 0
+                    estimate =
+                        _remainingTreeNodes > 0
                             ? EstimateEntryPoint(
                                 entryPoints[e],
                                 mode,
-                                Solve(favourable, e),
-                                Solve(expected, e),
-                                Solve(unfavourable, e)
+                                SolveEntryPoint(favourable, e),
+                                SolveEntryPoint(expected, e),
+                                SolveEntryPoint(unfavourable, e)
                             )
                             : new EntryPointAvailability
                             {
                                 EntryPointId = entryPoints[e].Id,
                                 Mode = mode,
-                                WhyNotExact = TooLarge,
+                                WhyNotExact = SystemTooLargeReason,
                             };
-                    known.Add(tops, answer);
+                    estimatesByTopNodes.Add(tops, estimate);
                 }
 
-                answers[e] = answer with { EntryPointId = entryPoints[e].Id };
-                if (_index.WritesAsItReads)
+                estimates[e] = estimate with { EntryPointId = entryPoints[e].Id };
+                if (_index.AreReadAndWriteEquivalent)
                 {
                     // No other mode needs these trees.
-                    _solved[e].Clear();
+                    _solvedTreesByEntryPoint[e].Clear();
                 }
             }
 
-            return answers;
+            return estimates;
         }
         catch (SystemTreeException problem)
         {
@@ -169,15 +182,15 @@ internal sealed class AvailabilityAnalysis
     }
 
     /// <summary>Resets the tree node budget and returns the entry point indexes, most critical first.</summary>
-    private IEnumerable<int> MostCriticalFirst()
+    private IEnumerable<int> ResetBudgetAndOrderEntryPoints()
     {
-        _room = MostTreeNodes;
+        _remainingTreeNodes = MaxTotalTreeNodes;
         return Enumerable.Range(0, _index.Target.EntryPoints.Length).OrderBy(e => _index.Target.EntryPoints[e].Tier);
     }
 
     private EntryPointAvailability EstimateEntryPoint(
         EntryPoint entryPoint,
-        Mode mode,
+        OperationMode mode,
         SolvedEntryPoint favourable,
         SolvedEntryPoint expected,
         SolvedEntryPoint unfavourable
@@ -186,18 +199,20 @@ internal sealed class AvailabilityAnalysis
         // When all instances are required, a less reliable domain takes them down together, which is one outage instead of
         // several. The extreme input figures therefore do not always give the extreme results, so the range is widened to
         // include the estimate.
-        var percent = Percent(expected.Unavailability(f => f.Expected).Upper);
+        var percent = ToAvailabilityPercent(expected.ComputeUnavailability(f => f.Expected).Upper);
         var estimate = new EntryPointAvailability
         {
             EntryPointId = entryPoint.Id,
             Mode = mode,
             Percent = percent,
-            HighestPercent = Math.Max(percent, Percent(favourable.Unavailability(f => f.Best).Lower)),
-            LowestPercent = Math.Min(percent, Percent(unfavourable.Unavailability(f => f.Worst).Upper)),
-            AtMostPercent = favourable.HasMeasured ? Percent(favourable.Unavailability(f => f.Measured).Lower) : null,
-            IsStated = expected.IsStated,
-            WhyNotExact = expected.WhyBounds ?? favourable.WhyBounds ?? unfavourable.WhyBounds,
-            Shares = expected.Shares,
+            HighestPercent = Math.Max(percent, ToAvailabilityPercent(favourable.ComputeUnavailability(f => f.Best).Lower)),
+            LowestPercent = Math.Min(percent, ToAvailabilityPercent(unfavourable.ComputeUnavailability(f => f.Worst).Upper)),
+            AtMostPercent = favourable.HasMeasuredEvent
+                ? ToAvailabilityPercent(favourable.ComputeUnavailability(f => f.Measured).Lower)
+                : null,
+            IsStated = expected.IsBasedOnConfiguredValues,
+            WhyNotExact = expected.InexactReason ?? favourable.InexactReason ?? unfavourable.InexactReason,
+            Shares = expected.DowntimeShares,
         };
         return FindUnknownReplicaCount(expected) is { } name
             ? estimate with
@@ -232,34 +247,35 @@ internal sealed class AvailabilityAnalysis
             ?.Name;
 
     // A billionth of a percent is a third of a millisecond per year. Further digits differ between machines.
-    public static double Percent(double unavailability) => Math.Round(100 * (1 - unavailability), 9);
+    public static double ToAvailabilityPercent(double unavailability) => Math.Round(100 * (1 - unavailability), 9);
 
-    private SolvedEntryPoint Solve(SystemFigures system, int e)
+    private SolvedEntryPoint SolveEntryPoint(QuantifiedSystemTree system, int entryPointIndex)
     {
         _cancellation.ThrowIfCancellationRequested();
-        var tree = system.Seen.Below(e);
-        _room -= tree.Events.Length + tree.Tree.Gates.Length;
-        var last = _solved[e].Find(s => s.IsOf(tree));
-        if (last is null)
+        var tree = system.PrunedTree.GetEntryPointTree(entryPointIndex);
+        _remainingTreeNodes -= tree.Events.Length + tree.Tree.Gates.Length;
+        var solved = _solvedTreesByEntryPoint[entryPointIndex].Find(s => s.IsSolutionFor(tree));
+        if (solved is null)
         {
-            var isStated = tree.Events.Length > 0 && tree.Events.All(x => _figures.ToldOf(x).Grade == FigureGrade.Stated);
-            last = new SolvedEntryPoint(
+            var isStated =
+                tree.Events.Length > 0 && tree.Events.All(x => _figures.GetReportedFigure(x).Grade == FigureGrade.Stated);
+            solved = new SolvedEntryPoint(
                 tree,
-                [.. tree.Events.Select(x => system.Figures[x])],
+                [.. tree.Events.Select(x => system.ProbabilityByEvent[x])],
                 isStated,
                 _nodeLimit,
                 _cancellation
             );
-            _solved[e].Add(last);
-            if (last.WhyBounds is not null)
+            _solvedTreesByEntryPoint[entryPointIndex].Add(solved);
+            if (solved.InexactReason is not null)
             {
                 // If one entry point exceeds the node limit, the others usually do too, so give up on them sooner.
-                _nodeLimit = Math.Max(LeastNodes, _nodeLimit / 2);
+                _nodeLimit = Math.Max(MinDiagramNodeLimit, _nodeLimit / 2);
             }
 
-            _used.AddFiguresOf(tree.Events);
+            _usedFigures.AddEventFigures(tree.Events);
         }
 
-        return last;
+        return solved;
     }
 }

@@ -10,20 +10,20 @@ namespace Spof.Analysis.Availability;
 /// </remarks>
 internal sealed class ProbabilityBounds(FaultTree tree)
 {
-    private readonly int[] _singles =
+    private readonly int[] _singleEventCutSets =
     [
         .. FaultTreeSolution
-            .Solve(tree, new FaultTreeOptions { MaxOrder = 1, Probability = false })
-            .CutSets?.OfOrder(1)
+            .Solve(tree, new FaultTreeOptions { MaxOrder = 1, ShouldComputeProbability = false })
+            .CutSets?.EnumerateByOrder(1)
             .Select(set => set[0])
             ?? [],
     ];
 
     /// <param name="events">The probability of each basic event.</param>
-    public (double Lower, double Upper) AnyOfEvents(double[] events) =>
-        (1 - _singles.Aggregate(1.0, (up, e) => up * (1 - events[e])), Upper(events));
+    public (double Lower, double Upper) ComputeBounds(double[] events) =>
+        (1 - _singleEventCutSets.Aggregate(1.0, (up, e) => up * (1 - events[e])), ComputeUpperBound(events));
 
-    private double Upper(double[] events)
+    private double ComputeUpperBound(double[] events)
     {
         var upper = new double[events.Length + tree.Gates.Length];
         events.CopyTo(upper, 0);
@@ -34,9 +34,11 @@ internal sealed class ProbabilityBounds(FaultTree tree)
 
             // If k of n children have failed, any n - k + 1 of them include a failed one. Use the least probable children.
             var least = children.Length - gate.Threshold + 1;
-            upper[events.Length + g] = gate.IsAlways ? 1 : 1 - children.Take(least).Aggregate(1.0, (all, q) => all * (1 - q));
+            upper[events.Length + g] = gate.IsAlwaysFailed
+                ? 1
+                : 1 - children.Take(least).Aggregate(1.0, (all, q) => all * (1 - q));
         }
 
-        return upper[tree.Top];
+        return upper[tree.TopNode];
     }
 }

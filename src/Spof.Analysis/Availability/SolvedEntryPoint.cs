@@ -8,8 +8,8 @@ namespace Spof.Analysis.Availability;
 internal sealed class SolvedEntryPoint
 {
     private readonly EntryPointTree _tree;
-    private readonly ImmutableArray<Figure> _figures;
-    private readonly TopFunction? _function;
+    private readonly ImmutableArray<UnavailabilityRange> _eventProbabilities;
+    private readonly TopEventFunction? _topEventFunction;
     private readonly ProbabilityBounds? _bounds;
     private ImmutableArray<AvailabilityShare>? _shares;
 
@@ -20,78 +20,79 @@ internal sealed class SolvedEntryPoint
     /// <param name="cancellation">A token that cancels the operation.</param>
     public SolvedEntryPoint(
         EntryPointTree tree,
-        ImmutableArray<Figure> figures,
+        ImmutableArray<UnavailabilityRange> figures,
         bool isStated,
         int nodeLimit,
         CancellationToken cancellation
     )
     {
-        IsStated = isStated;
+        IsBasedOnConfiguredValues = isStated;
         _tree = tree;
-        _figures = figures;
+        _eventProbabilities = figures;
         var solution = FaultTreeSolution.Solve(
             tree.WithProbabilities([.. figures.Select(f => f.Expected)]),
-            new FaultTreeOptions { CutSets = false, NodeLimit = nodeLimit },
+            new FaultTreeOptions { ShouldFindCutSets = false, NodeLimit = nodeLimit },
             cancellation
         );
-        _function = solution.Function;
-        _bounds = _function is null ? new ProbabilityBounds(tree.Tree) : null;
-        WhyBounds = solution.WhyNoProbability;
+        _topEventFunction = solution.ProbabilityFunction;
+        _bounds = _topEventFunction is null ? new ProbabilityBounds(tree.Tree) : null;
+        InexactReason = solution.MissingProbabilityReason;
     }
 
     /// <summary>True when all probabilities come from availabilities that the user configured.</summary>
-    public bool IsStated { get; }
+    public bool IsBasedOnConfiguredValues { get; }
 
     /// <summary>Ids of the components and domains whose failures are in the tree.</summary>
     public IEnumerable<string> NodeIds => _tree.Events.Select(e => e.Failure.NodeId);
 
     /// <summary>The reason why only bounds are available, or null when the results are exact.</summary>
-    public string? WhyBounds { get; }
+    public string? InexactReason { get; }
 
     /// <summary>Returns true if this solution also applies to <paramref name="tree"/>.</summary>
-    public bool IsOf(EntryPointTree tree) => _tree.IsSameAs(tree);
+    public bool IsSolutionFor(EntryPointTree tree) => _tree.IsSameAs(tree);
 
     /// <summary>
     /// Returns bounds on the fraction of time that the entry point is down. They are equal for an exact result.
     /// </summary>
-    /// <param name="of">Selects the value to use from the range of each event.</param>
-    public (double Lower, double Upper) Unavailability(Func<Figure, double> of) => Unavailability([.. _figures.Select(of)]);
+    /// <param name="selectValue">Selects the value to use from the range of each event.</param>
+    public (double Lower, double Upper) ComputeUnavailability(Func<UnavailabilityRange, double> selectValue) =>
+        ComputeUnavailability([.. _eventProbabilities.Select(selectValue)]);
 
     /// <summary>Returns the expected unavailability when some components have a different failure probability.</summary>
-    /// <param name="losses">The new probabilities by component ID. Each such component has at most one event in the tree.</param>
-    public double UnavailabilityWith(IReadOnlyDictionary<string, double> losses) =>
-        Unavailability([
-            .. _tree.Events.Zip(_figures, (e, f) =>
-                e.Kind != SystemEventKind.Domain && losses.TryGetValue(e.Failure.NodeId, out var loss) ? loss : f.Expected
+    /// <param name="overrides">The new probabilities by component ID. Each such component has at most one event in the tree.</param>
+    public double ComputeUnavailabilityWithOverrides(IReadOnlyDictionary<string, double> overrides) =>
+        ComputeUnavailability([
+            .. _tree.Events.Zip(_eventProbabilities, (e, f) =>
+                e.Kind != SystemEventKind.Domain && overrides.TryGetValue(e.Failure.NodeId, out var loss) ? loss : f.Expected
             ),
         ]).Upper;
 
     /// <summary>True when the tree has no more than one event.</summary>
-    public bool HasOneEvent => _tree.Events.Length <= 1;
+    public bool HasAtMostOneEvent => _tree.Events.Length <= 1;
 
-    private (double Lower, double Upper) Unavailability(double[] events)
+    private (double Lower, double Upper) ComputeUnavailability(double[] events)
     {
         if (_bounds is not null)
         {
-            return _bounds.AnyOfEvents(events);
+            return _bounds.ComputeBounds(events);
         }
 
-        var exact = _function!.Probability(events);
+        var exact = _topEventFunction!.ComputeProbability(events);
         return (exact, exact);
     }
 
     /// <summary>True when at least one event has a measured probability.</summary>
-    public bool HasMeasured => _figures.Any(f => f.Measured > 0);
+    public bool HasMeasuredEvent => _eventProbabilities.Any(f => f.Measured > 0);
 
     /// <summary>The contribution of each component and domain to the downtime. Empty when only bounds are available.</summary>
-    public ImmutableArray<AvailabilityShare> Shares => _shares ??= [.. FindShares()];
+    public ImmutableArray<AvailabilityShare> DowntimeShares => _shares ??= [.. ComputeDowntimeShares()];
 
-    private IEnumerable<AvailabilityShare> FindShares()
+    private IEnumerable<AvailabilityShare> ComputeDowntimeShares()
     {
-        const double Smallest = 0.001;
-        const double NoDifference = 1e-12;
-        double[] events = [.. _figures.Select(f => f.Expected)];
-        if (_function?.Differentiate(events) is not (> 0 and var top, var derivatives))
+        const double MinCriticality = 0.001;
+        const double RelativeTolerance = 1e-12;
+        double[] events = [.. _eventProbabilities.Select(f => f.Expected)];
+        if (_topEventFunction?.Differentiate(events) is not (> 0 and var top, var derivatives))
         {
             return [];
         }
@@ -101,42 +102,42 @@ internal sealed class SolvedEntryPoint
             .. Enumerable
                 .Range(0, events.Length)
                 .GroupBy(e => (_tree.Events[e].Failure.Class, _tree.Events[e].Failure.NodeId))
-                .Select(g => Share(g.Key.Class, g.Key.NodeId, [.. g]))
-                .Where(s => s.Criticality >= Smallest)
+                .Select(g => CreateShare(g.Key.Class, g.Key.NodeId, [.. g]))
+                .Where(s => s.Criticality >= MinCriticality)
                 .OrderByDescending(s => s.MinutesPerYear)
                 .ThenBy(s => s.NodeId, StringComparer.Ordinal)
                 .ThenBy(s => s.Class),
         ];
 
-        AvailabilityShare Share(FailureClass failureClass, string node, int[] own)
+        AvailabilityShare CreateShare(FailureClass failureClass, string node, int[] eventIndexes)
         {
-            var (with, without) = own is [var e]
+            var (with, without) = eventIndexes is [var e]
                 ? (top + ((1 - events[e]) * derivatives[e]), top - (events[e] * derivatives[e]))
-                : (With(own, 1), With(own, 0));
+                : (ComputeTopProbability(eventIndexes, 1), ComputeTopProbability(eventIndexes, 0));
             without = Math.Max(0, without);
             var birnbaum = with - without;
             var fussellVesely = birnbaum > 0 ? (top - without) / birnbaum * with / top : 0;
             return new AvailabilityShare(
                 failureClass,
                 node,
-                Rounded.RoundToShown((top - without) * EntryPointAvailability.MinutesInYear),
-                Rounded.RoundToShown(birnbaum),
-                Rounded.RoundToShown((top - without) / top),
-                Rounded.RoundToShown(fussellVesely),
-                Rounded.RoundToShown(with / top),
-                without > top * NoDifference ? Rounded.RoundToShown(top / without) : null
+                ReportRounding.RoundToSixDigits((top - without) * EntryPointAvailability.MinutesInYear),
+                ReportRounding.RoundToSixDigits(birnbaum),
+                ReportRounding.RoundToSixDigits((top - without) / top),
+                ReportRounding.RoundToSixDigits(fussellVesely),
+                ReportRounding.RoundToSixDigits(with / top),
+                without > top * RelativeTolerance ? ReportRounding.RoundToSixDigits(top / without) : null
             );
         }
 
-        double With(int[] own, double probability)
+        double ComputeTopProbability(int[] eventIndexes, double probability)
         {
             double[] changed = [.. events];
-            foreach (var e in own)
+            foreach (var e in eventIndexes)
             {
                 changed[e] = probability;
             }
 
-            return _function!.Probability(changed);
+            return _topEventFunction!.ComputeProbability(changed);
         }
     }
 }

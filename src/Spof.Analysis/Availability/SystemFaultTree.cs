@@ -20,26 +20,26 @@ public static class SystemFaultTree
         }
 
         var index = new TargetIndex(target);
-        var figures = new EventFigures(index, AvailabilityFigures.Default);
+        var figures = new EventProbabilities(index, AvailabilityDefaults.Default);
         var gates = new GateTable();
         var tops = new List<(string Name, int Node)>();
         var probabilities = new Dictionary<SystemEvent, double>();
         foreach (var mode in Modes.Serving)
         {
-            var system = FromMode(index, mode, figures);
+            var system = CreateTreeForMode(index, mode, figures);
             tops.AddRange(
                 system
                     .Tree.CopyTo(gates)
                     .Select((node, e) => ($"{target.EntryPoints[e].Describe()}-{mode.ToString().ToLowerInvariant()}", node))
             );
-            foreach (var (e, figure) in system.Figures)
+            foreach (var (e, figure) in system.ProbabilityByEvent)
             {
                 probabilities[e] = figure.Expected;
             }
         }
 
-        var (events, inner, numberOf) = gates.Number([.. tops.Select(t => t.Node)]);
-        ImmutableArray<Gate> all = [.. inner, .. tops.Select(t => Top(t.Name, t.Node, numberOf))];
+        var (events, inner, numberOf) = gates.RenumberForFaultTree([.. tops.Select(t => t.Node)]);
+        ImmutableArray<FaultTreeGate> all = [.. inner, .. tops.Select(t => CreateTopGate(t.Name, t.Node, numberOf))];
         return new FaultTree(
             target.Id,
             all[^1].Name,
@@ -49,11 +49,14 @@ public static class SystemFaultTree
         );
     }
 
-    private static SystemFigures FromMode(TargetIndex index, Mode mode, EventFigures figures)
+    private static QuantifiedSystemTree CreateTreeForMode(TargetIndex index, OperationMode mode, EventProbabilities figures)
     {
         try
         {
-            return new SystemFigures(FunctionGraphBuilder.Build(index, mode, Reading.Favourable, withUnknown: true), figures);
+            return new QuantifiedSystemTree(
+                FunctionGraphBuilder.Build(index, mode, AnalysisCase.BestCase, includeUnknown: true),
+                figures
+            );
         }
         catch (SystemTreeException problem)
         {
@@ -61,11 +64,11 @@ public static class SystemFaultTree
         }
     }
 
-    private static Gate Top(string name, int node, Dictionary<int, int> numberOf) =>
+    private static FaultTreeGate CreateTopGate(string name, int node, Dictionary<int, int> numberOf) =>
         node switch
         {
-            GateTable.Never => new Gate(name, 1, []),
-            GateTable.Always => new Gate(name, 0, []),
-            _ => new Gate(name, 1, [numberOf[node]]),
+            GateTable.NeverFails => new FaultTreeGate(name, 1, []),
+            GateTable.AlwaysFails => new FaultTreeGate(name, 0, []),
+            _ => new FaultTreeGate(name, 1, [numberOf[node]]),
         };
 }

@@ -10,24 +10,26 @@ internal sealed record ComponentCall(int From, int To, Dependency Dependency)
     /// The number of requests that one call sends when all of them fail. An unknown policy counts as one attempt, and a retry
     /// with an unknown count as two. The attempts are divided among the targets of the dependency.
     /// </summary>
-    public int Attempts { get; } = AttemptsOf(Dependency);
+    public int Attempts { get; } = CountAttempts(Dependency);
 
     /// <summary>True when a failure of the callee also fails the caller, so that upstream callers retry too.</summary>
-    public bool Fails { get; } = Dependency.Strength == Strength.Hard && Dependency.Needed >= Dependency.Targets.Length;
+    public bool IsFailurePropagated { get; } =
+        Dependency.Strength == DependencyStrength.Hard && Dependency.Needed >= Dependency.Targets.Length;
 
-    public Resilience? Client => Dependency.Client;
+    public Resilience? ClientResilience => Dependency.Client;
 
-    public bool Repeats => Attempts > 1;
+    public bool HasRetries => Attempts > 1;
 
     /// <summary>True unless the client is known to have no circuit breaker.</summary>
-    public bool MayEnd => Client?.HasCircuitBreaker != false;
+    public bool CanHaveCircuitBreaker => ClientResilience?.HasCircuitBreaker != false;
 
     /// <summary>
     /// The longest wait across all attempts, in seconds. Infinite when there is no timeout, and null when unknown.
     /// </summary>
-    public double? Longest => Client is { IsUnlimited: true } ? double.PositiveInfinity : Client?.TotalSeconds;
+    public double? MaxWaitSeconds =>
+        ClientResilience is { IsUnlimited: true } ? double.PositiveInfinity : ClientResilience?.TotalSeconds;
 
-    private static int AttemptsOf(Dependency dependency)
+    private static int CountAttempts(Dependency dependency)
     {
         var attempts = dependency.Client switch
         {

@@ -9,28 +9,28 @@ internal static class RequestAnalysis
     /// Analyzes each entry point in time linear in its calls. The result is empty when no client has known retry or timeout
     /// settings.
     /// </summary>
-    public static ImmutableArray<EntryCalls> AnalyzeRequests(TargetIndex index, CancellationToken cancellation)
+    public static ImmutableArray<EntryPointCallAnalysis> AnalyzeRequests(TargetIndex index, CancellationToken cancellation)
     {
-        if (!index.Target.Dependencies.Any(d => Tells(d.Client)))
+        if (!index.Target.Dependencies.Any(d => HasRetryOrTimeoutSettings(d.Client)))
         {
             return [];
         }
 
-        var graph = new CallGraph(index);
-        var entryPoints = ImmutableArray.CreateBuilder<EntryCalls>();
+        var graph = new ComponentCallGraph(index);
+        var entryPoints = ImmutableArray.CreateBuilder<EntryPointCallAnalysis>();
         foreach (var entryPoint in index.Target.EntryPoints)
         {
             cancellation.ThrowIfCancellationRequested();
             if (index.IndexOf(entryPoint.ComponentId) is >= 0 and var entry)
             {
-                entryPoints.Add(new EntryCalls(graph, entryPoint, entry));
+                entryPoints.Add(new EntryPointCallAnalysis(graph, entryPoint, entry));
             }
         }
 
         return entryPoints.ToImmutable();
     }
 
-    private static bool Tells(Resilience? client) =>
+    private static bool HasRetryOrTimeoutSettings(Resilience? client) =>
         client
             is { HasRetry: true }
                 or { HasHedging: true }

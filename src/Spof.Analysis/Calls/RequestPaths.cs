@@ -6,53 +6,62 @@ namespace Spof.Analysis.Calls;
 /// </summary>
 internal sealed class RequestPaths
 {
-    private readonly Dictionary<int, int> _distance = [];
-    private readonly Dictionary<int, ComponentCall> _first = [];
+    private readonly Dictionary<int, int> _distanceFromEntry = [];
+    private readonly Dictionary<int, ComponentCall> _firstIncomingCall = [];
 
-    public RequestPaths(CallGraph graph, int entry)
+    public RequestPaths(ComponentCallGraph graph, int entry)
     {
-        Entry = entry;
-        var open = new Queue<int>([entry]);
-        _distance.Add(entry, 0);
-        while (open.TryDequeue(out var caller))
+        EntryComponent = entry;
+        var pending = new Queue<int>([entry]);
+        _distanceFromEntry.Add(entry, 0);
+        while (pending.TryDequeue(out var caller))
         {
-            foreach (var hop in graph.From(caller))
+            foreach (var hop in graph.GetOutgoingCalls(caller))
             {
-                if (_distance.TryAdd(hop.To, _distance[caller] + 1))
+                if (_distanceFromEntry.TryAdd(hop.To, _distanceFromEntry[caller] + 1))
                 {
-                    _first.Add(hop.To, hop);
-                    open.Enqueue(hop.To);
+                    _firstIncomingCall.Add(hop.To, hop);
+                    pending.Enqueue(hop.To);
                 }
             }
         }
 
-        Components = [.. _distance.Keys.OrderByDescending(c => graph.Groups[c]).ThenBy(c => _distance[c]).ThenBy(c => c)];
-        Hops =
+        Components =
+        [
+            .. _distanceFromEntry
+                .Keys.OrderByDescending(c => graph.StronglyConnectedGroups[c])
+                .ThenBy(c => _distanceFromEntry[c])
+                .ThenBy(c => c),
+        ];
+        Calls =
         [
             .. Components
-                .SelectMany(graph.From)
-                .Where(h => graph.Groups[h.From] != graph.Groups[h.To] || _distance[h.From] < _distance[h.To]),
+                .SelectMany(graph.GetOutgoingCalls)
+                .Where(h =>
+                    graph.StronglyConnectedGroups[h.From] != graph.StronglyConnectedGroups[h.To]
+                    || _distanceFromEntry[h.From] < _distanceFromEntry[h.To]
+                ),
         ];
     }
 
-    public int Entry { get; }
+    public int EntryComponent { get; }
 
     /// <summary>The components that a request may reach, with callers before callees.</summary>
     public int[] Components { get; }
 
     /// <summary>The calls made by <see cref="Components"/>, in the same order.</summary>
-    public ComponentCall[] Hops { get; }
+    public ComponentCall[] Calls { get; }
 
     /// <summary>Returns a shortest path from the entry point to the component.</summary>
-    public IEnumerable<ComponentCall> WayTo(int component)
+    public IEnumerable<ComponentCall> GetShortestPath(int component)
     {
-        var way = new Stack<ComponentCall>();
-        while (_first.TryGetValue(component, out var hop))
+        var path = new Stack<ComponentCall>();
+        while (_firstIncomingCall.TryGetValue(component, out var hop))
         {
-            way.Push(hop);
+            path.Push(hop);
             component = hop.From;
         }
 
-        return way;
+        return path;
     }
 }

@@ -12,7 +12,9 @@ internal static class CapacityAnalysis
     /// <returns>The assessment, or null when no load is declared or implied by an autoscaler.</returns>
     public static CapacityAssessment? AnalyzeCapacity(TargetIndex index, decimal loadFactor, CancellationToken cancellation)
     {
-        if (!Array.Exists(index.Components, c => c.Capacity is not null || c.Unknowns.Any(u => u.What == Unknown.Load)))
+        if (
+            !Array.Exists(index.Components, c => c.Capacity is not null || c.Unknowns.Any(u => u.What == UnknownFact.LoadSubject))
+        )
         {
             return null;
         }
@@ -23,27 +25,32 @@ internal static class CapacityAnalysis
         return new CapacityAssessment
         {
             LoadFactor = loadFactor,
-            Groups = [.. groups.Select(c => SurvivorLoads.LoadOfGroup(index, c))],
-            Cascades = [.. Cascades(index, cancellation)],
+            Groups = [.. groups.Select(c => SurvivorLoadCalculator.AnalyzeComponentLoad(index, c))],
+            Cascades = [.. FindCascades(index, cancellation)],
         };
     }
 
     /// <summary>
     /// Returns the certain overload cascades, and those that occur only if instances run at their autoscaler's target.
     /// </summary>
-    private static IEnumerable<Cascade> Cascades(TargetIndex index, CancellationToken cancellation)
+    private static IEnumerable<CascadingFailure> FindCascades(TargetIndex index, CancellationToken cancellation)
     {
-        var certain = new CascadeWalk(index, Reading.Favourable);
+        var certain = new OverloadCascadeSimulator(index, AnalysisCase.BestCase);
         var possible = Array.Exists(index.Components, c => c.Capacity?.Source == LoadSource.Autoscaler)
-            ? new CascadeWalk(index, Reading.Unfavourable)
+            ? new OverloadCascadeSimulator(index, AnalysisCase.WorstCase)
             : null;
-        foreach (var (loss, lost) in Losses(index, [.. certain.Candidates.Concat(possible?.Candidates ?? []).Distinct().Order()]))
+        foreach (
+            var (loss, lost) in EnumerateSingleFailures(
+                index,
+                [.. certain.CandidateComponents.Concat(possible?.CandidateComponents ?? []).Distinct().Order()]
+            )
+        )
         {
             cancellation.ThrowIfCancellationRequested();
-            var cascade = Follow(certain, loss, lost, Verdict.Certain);
+            var cascade = SimulateCascade(certain, loss, lost, OutageCertainty.Certain);
             if (cascade is null && possible is not null)
             {
-                cascade = Follow(possible, loss, lost, Verdict.Possible);
+                cascade = SimulateCascade(possible, loss, lost, OutageCertainty.Possible);
             }
 
             if (cascade is not null)
@@ -52,9 +59,14 @@ internal static class CapacityAnalysis
             }
         }
 
-        Cascade? Follow(CascadeWalk walk, FailureEvent loss, IReadOnlyDictionary<int, int> lost, Verdict verdict)
+        CascadingFailure? SimulateCascade(
+            OverloadCascadeSimulator walk,
+            FailureEvent loss,
+            IReadOnlyDictionary<int, int> lost,
+            OutageCertainty verdict
+        )
         {
-            var (steps, stops, byLoad) = walk.Follow(lost);
+            var (steps, stops, byLoad) = walk.Simulate(lost);
             if (steps.IsEmpty)
             {
                 return null;
@@ -66,23 +78,23 @@ internal static class CapacityAnalysis
                 .ThenBy(s => s.EntryPoint)
                 .ThenBy(s => s.Mode)
                 .ToArray();
-            return new Cascade(
+            return new CascadingFailure(
                 loss,
                 verdict,
                 steps,
-                Ids(stops),
-                Ids(byLoad),
+                GetEntryPointIds(stops),
+                GetEntryPointIds(byLoad),
                 [.. byLoad.Select(s => s.Mode).Distinct().Order()],
-                worst.Length == 0 ? [] : walk.Witness(worst[0].Mode, worst[0].EntryPoint)
+                worst.Length == 0 ? [] : walk.GetFailurePath(worst[0].Mode, worst[0].EntryPoint)
             );
 
-            ImmutableArray<string> Ids(ImmutableArray<(Mode Mode, int EntryPoint)> stopped) =>
+            ImmutableArray<string> GetEntryPointIds(ImmutableArray<(OperationMode Mode, int EntryPoint)> stopped) =>
                 [.. stopped.Select(s => s.EntryPoint).Distinct().Order().Select(e => entryPoints[e].Id)];
         }
     }
 
     /// <summary>Enumerates the failure of one instance of each candidate, then of each named host, zone and region.</summary>
-    private static IEnumerable<(FailureEvent Loss, IReadOnlyDictionary<int, int> Lost)> Losses(
+    private static IEnumerable<(FailureEvent Loss, IReadOnlyDictionary<int, int> Lost)> EnumerateSingleFailures(
         TargetIndex index,
         int[] candidates
     )
@@ -96,13 +108,15 @@ internal static class CapacityAnalysis
 
         foreach (var failureClass in new[] { FailureClass.Host, FailureClass.Zone, FailureClass.Region })
         {
-            var kind = EventTable.KindOf(failureClass);
-            foreach (var domain in Enumerable.Range(0, index.Domains.Count).Where(d => index.Domains.KindOf(d) == kind))
+            var kind = FailureEventTable.GetDomainKind(failureClass);
+            foreach (var domain in Enumerable.Range(0, index.Domains.Count).Where(d => index.Domains.GetKind(d) == kind))
             {
-                var lost = index.ComponentsIn(domain).ToDictionary(c => c, c => index.Shares[c].LostWith(kind, domain, -1));
+                var lost = index
+                    .GetComponentsInDomain(domain)
+                    .ToDictionary(c => c, c => index.Distributions[c].CountFailedInstances(kind, domain, -1));
                 if (lost.Keys.Any(isCandidate.Contains))
                 {
-                    yield return (new FailureEvent(failureClass, index.Domains.IdOf(domain)), lost);
+                    yield return (new FailureEvent(failureClass, index.Domains.GetId(domain)), lost);
                 }
             }
         }

@@ -9,13 +9,18 @@ public static class BaselineBuilder
     public static Baseline Build(Assessment assessment)
     {
         var system = assessment.System;
-        TargetState[] targets = [.. system.JudgedTargets.Select(t => new TargetState(t))];
+        TargetState[] targets = [.. system.AnalyzedTargets.Select(t => new TargetState(t))];
         return new(
             [.. GetFindings(assessment)],
-            [.. system.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => new KnownEntryPoint(t.Id, e.Id, e.Name, e.Routes))],
+            [
+                .. system.AnalyzedTargets.SelectMany(
+                    t => t.EntryPoints,
+                    (t, e) => new BaselineEntryPoint(t.Id, e.Id, e.Name, e.Routes)
+                ),
+            ],
             [.. system.Targets.Where(t => t.Kind != TargetKind.Code).Select(DescribeTarget)],
             [.. targets.SelectMany(t => t.Components).Select(c => c.Facts)],
-            [.. targets.SelectMany(t => t.Unresolved).Select(a => a.Facts)],
+            [.. targets.SelectMany(t => t.UnresolvedAddresses).Select(a => a.Facts)],
             [.. system.Gaps.Where(g => g.IsError).Select(g => g.At.Path).Distinct()],
             [.. GetUnreadInputs(system).Select(g => g.Reason).Distinct()]
         )
@@ -31,15 +36,15 @@ public static class BaselineBuilder
         );
 
     /// <summary>Returns the findings, sorted by rule and node.</summary>
-    internal static IEnumerable<KnownFinding> GetFindings(Assessment assessment)
+    internal static IEnumerable<BaselineFinding> GetFindings(Assessment assessment)
     {
         var instances = assessment
-            .System.JudgedTargets.SelectMany(t => t.Components, (t, c) => (Key: ((string?)t.Id, c.Id), c.Instances.Min))
+            .System.AnalyzedTargets.SelectMany(t => t.Components, (t, c) => (Key: ((string?)t.Id, c.Id), c.Instances.Min))
             .DistinctBy(c => c.Key)
             .ToDictionary();
         return assessment
-            .JudgedFindings.Where(f => !ChangeRules.Contains(f.RuleId))
-            .Select(f => new KnownFinding(
+            .AnalyzedFindings.Where(f => !ChangeRuleIds.Contains(f.RuleId))
+            .Select(f => new BaselineFinding(
                 f.RuleId,
                 f.NodeId,
                 f.NodeName,
@@ -48,13 +53,13 @@ public static class BaselineBuilder
                 f.Level,
                 f.IsAccepted,
                 instances.GetValueOrDefault((f.TargetId, f.NodeId)),
-                f.Place?.At.Path,
+                f.PrimaryEvidence?.At.Path,
                 f.Stops,
                 f.Fingerprint
             )
             {
                 CheckedDependencies = int.TryParse(
-                    f.Properties.GetValueOrDefault(WeaknessFindings.CheckedDependencies),
+                    f.Properties.GetValueOrDefault(HealthCheckFindings.CheckedDependenciesProperty),
                     out var count
                 )
                     ? count
@@ -65,7 +70,7 @@ public static class BaselineBuilder
             .ThenBy(f => f.Fingerprint, StringComparer.Ordinal);
     }
 
-    private static KnownTarget DescribeTarget(DeploymentTarget target) =>
+    private static BaselineTarget DescribeTarget(DeploymentTarget target) =>
         target.Role == TargetRole.Judged
             ? new(target.Id, IsAnalyzed: true, [.. target.Unknowns.Select(u => u.What).Distinct()])
             : new(target.Id, IsAnalyzed: false, []);

@@ -9,7 +9,7 @@ internal static class ChangeFindings
     /// <param name="system">The system after the change.</param>
     /// <param name="before">The state before the change.</param>
     /// <param name="changes">The changes in the ordinary findings.</param>
-    /// <returns>The findings of <see cref="ChangeRules"/>, errors first.</returns>
+    /// <returns>The findings of <see cref="ChangeRuleIds"/>, errors first.</returns>
     public static ImmutableArray<Finding> Find(SystemModel system, Baseline before, IReadOnlyCollection<FindingChange> changes)
     {
         var diff = new SystemDiff(system, before);
@@ -17,11 +17,11 @@ internal static class ChangeFindings
         List<ChangeFinding> found = [.. outages.FindLostDeployments()];
 
         // Without a production deployment, replica counts and addresses are unknown anyway.
-        if (found.Count == 0 && system.IsProductionRead)
+        if (found.Count == 0 && system.HasProductionDeployment)
         {
             found = outages.FindAll();
             var explained = found.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
-            var unknowns = new UnknownFindings(diff, outages).FindAll(changes, hasOutage: found.Count > 0);
+            var unknowns = new NewUnknownFindings(diff, outages).FindAll(changes, hasOutage: found.Count > 0);
             var losses = new RedundancyFindings(diff, changes).FindAll();
             found.AddRange(unknowns.Concat(losses).Where(f => !explained.Contains(f.NodeId)));
         }

@@ -3,67 +3,71 @@ namespace Spof.Analysis.Changes;
 /// <summary>SPOF7070: a change removes, stops or disconnects something that is still required.</summary>
 internal sealed class OutageFindings
 {
-    private const string RestoreOrDisconnect =
+    private const string RestoreOrDisconnectFix =
         "Restore it, or remove what refers to it. If it now runs elsewhere, accept this finding.";
 
     private readonly SystemDiff _diff;
-    private readonly ILookup<string, AddressState> _addressesByName;
-    private readonly ILookup<string, Unknown> _unknownsById;
-    private readonly ILookup<string, Gap> _stops;
-    private readonly HashSet<AddressState> _reported = new(ReferenceEqualityComparer.Instance);
+    private readonly ILookup<string, UnresolvedAddressState> _addressesByName;
+    private readonly ILookup<string, UnknownFact> _unknownsById;
+    private readonly ILookup<string, Gap> _stoppedWorkloadGaps;
+    private readonly HashSet<UnresolvedAddressState> _reportedAddresses = new(ReferenceEqualityComparer.Instance);
 
     public OutageFindings(SystemDiff diff)
     {
         _diff = diff;
-        _addressesByName = diff.NewAddresses.ToLookup(a => a.FirstLabel, StringComparer.OrdinalIgnoreCase);
+        _addressesByName = diff.NewUnresolvedAddresses.ToLookup(a => a.FirstHostLabel, StringComparer.OrdinalIgnoreCase);
         _unknownsById = diff
             .Targets.SelectMany(t => t.Target.Unknowns)
-            .ExceptBy(diff.Before.Targets.SelectMany(t => t.Unknowns), u => u.What)
+            .ExceptBy(diff.Baseline.Targets.SelectMany(t => t.Unknowns), u => u.What)
             .ToLookup(u => u.What, StringComparer.Ordinal);
-        _stops = diff.System.Gaps.Where(g => g.Stopped is not null).ToLookup(g => g.Stopped!.Id, StringComparer.Ordinal);
+        _stoppedWorkloadGaps = diff
+            .System.Gaps.Where(g => g.Stopped is not null)
+            .ToLookup(g => g.Stopped!.Id, StringComparer.Ordinal);
     }
 
     /// <summary>Returns true if a finding of <see cref="FindAll"/> reports the address.</summary>
-    public bool IsReported(AddressState address) => _reported.Contains(address);
+    public bool IsReported(UnresolvedAddressState address) => _reportedAddresses.Contains(address);
 
     /// <summary>
     /// Returns a finding for each analyzed deployment that is gone or no longer analyzed, unless a new one replaces it.
     /// </summary>
     public IEnumerable<ChangeFinding> FindLostDeployments()
     {
-        string[] analyzed = [.. _diff.System.JudgedTargets.Where(t => t.Kind != TargetKind.Code).Select(t => t.Id)];
-        if (analyzed.Except(_diff.Before.Targets.Select(t => t.Id)).Any())
+        string[] analyzed = [.. _diff.System.AnalyzedTargets.Where(t => t.Kind != TargetKind.Code).Select(t => t.Id)];
+        if (analyzed.Except(_diff.Baseline.Targets.Select(t => t.Id)).Any())
         {
             yield break;
         }
 
         var joined = _diff
-            .Before.Components.Where(c => SystemDiff.IsCloudResource(c) && _diff.FindCurrent(c).Any())
+            .Baseline.Components.Where(c => SystemDiff.IsCloudResource(c) && _diff.FindCurrentComponents(c).Any())
             .Select(c => c.TargetId);
-        foreach (var id in _diff.Before.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id).Except(analyzed).Except(joined))
+        foreach (var id in _diff.Baseline.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id).Except(analyzed).Except(joined))
         {
             if (_diff.System.Targets.Any(t => t.Id == id) || _diff.System.Variants.Any(v => v.Id == id))
             {
                 var fix = $"Select it with '--target {id}', or accept the change.";
-                yield return new(ChangeRules.NewUnknown, id, id, $"The deployment '{id}' is no longer analyzed.", fix, []);
+                yield return new(ChangeRuleIds.NewUnknown, id, id, $"The deployment '{id}' is no longer analyzed.", fix, []);
             }
             else
             {
                 var problem = $"The deployment '{id}' was removed, so none of its services run.";
-                yield return ReplaceUncertain([new(ChangeRules.Outage, id, id, problem, "Restore its manifests.", [])])[0];
+                yield return DowngradeUncertainOutages([
+                    new(ChangeRuleIds.Outage, id, id, problem, "Restore its manifests.", []),
+                ])[0];
             }
         }
     }
 
     /// <summary>Returns the findings about single components and addresses.</summary>
     public List<ChangeFinding> FindAll() =>
-        ReplaceUncertain([
-            .. _diff.Before.Components.Where(c => c.IsDeployed).Select(FindLoss).OfType<ChangeFinding>(),
+        DowngradeUncertainOutages([
+            .. _diff.Baseline.Components.Where(c => c.IsDeployed).Select(FindComponentOutage).OfType<ChangeFinding>(),
             .. _diff.Components.SelectMany(FindMissingKeys),
             .. FindLostEntryPoints(),
             .. _diff
-                .NewAddresses.Where(a => a.Facts.IsRequired && !IsReported(a))
-                .Select(FindMisspelling)
+                .NewUnresolvedAddresses.Where(a => a.Facts.IsRequired && !IsReported(a))
+                .Select(FindMisspelledAddress)
                 .OfType<ChangeFinding>(),
         ]);
 
@@ -74,46 +78,50 @@ internal sealed class OutageFindings
         {
             [var only] => $"{only} still depends on it",
             [var first, var second] => $"{first} and {second} still depend on it",
-            _ => $"{Phrases.List(quoted, most: 2)} still depend on it",
+            _ => $"{Phrases.FormatList(quoted, maxShown: 2)} still depend on it",
         };
     }
 
-    private ChangeFinding? FindLoss(KnownComponent earlier)
+    private ChangeFinding? FindComponentOutage(BaselineComponent baselineComponent)
     {
-        ComponentState[] matches = [.. _diff.FindCurrent(earlier)];
+        ComponentState[] matches = [.. _diff.FindCurrentComponents(baselineComponent)];
 
         // Ignore variables that no client reads, because they are not calls.
-        AddressState[] addresses =
+        UnresolvedAddressState[] addresses =
         [
-            .. earlier
+            .. baselineComponent
                 .GetIds()
                 .Select(SystemDiff.GetLastSegment)
-                .Append(earlier.Name)
+                .Append(baselineComponent.Name)
                 .Distinct(StringComparer.OrdinalIgnoreCase)
                 .SelectMany(host => _addressesByName[host])
                 .Where(a => a.Facts is { IsRequired: true } or { Technology: not null })
-                .Where(_reported.Add),
+                .Where(_reportedAddresses.Add),
         ];
-        var services = earlier.GetIds().SelectMany(id => _unknownsById[id]);
-        var brokenService = earlier.Usage == ComponentUsage.Optional ? null : services.FirstOrDefault();
+        var services = baselineComponent.GetIds().SelectMany(id => _unknownsById[id]);
+        var brokenService = baselineComponent.Usage == ComponentUsage.Optional ? null : services.FirstOrDefault();
         var finding = Array.Find(matches, c => c.Facts is { IsDeployed: true } && c.Component.Instances.Max != 0) is { } running
-            ? FindDisconnection(earlier, running, addresses, brokenService)
-            : FindAbsence(earlier, matches.FirstOrDefault(), addresses, brokenService);
+            ? FindDisconnection(baselineComponent, running, addresses, brokenService)
+            : FindMissingComponent(baselineComponent, matches.FirstOrDefault(), addresses, brokenService);
         if (finding is null)
         {
             return null;
         }
 
-        var isSoft = earlier.Usage == ComponentUsage.Optional && !Array.Exists(addresses, a => a.Facts.IsRequired);
-        return finding with { IsSoft = isSoft, Chain = [.. finding.Chain, .. addresses.Take(2).SelectMany(a => a.Evidence)] };
+        var isSoft = baselineComponent.Usage == ComponentUsage.Optional && !Array.Exists(addresses, a => a.Facts.IsRequired);
+        return finding with
+        {
+            HasFallback = isSoft,
+            EvidenceChain = [.. finding.EvidenceChain, .. addresses.Take(2).SelectMany(a => a.Evidence)],
+        };
     }
 
     /// <summary>Returns a finding if a component still runs but its callers can no longer reach it.</summary>
     private ChangeFinding? FindDisconnection(
-        KnownComponent earlier,
+        BaselineComponent earlier,
         ComponentState current,
-        AddressState[] addresses,
-        Unknown? brokenService
+        UnresolvedAddressState[] addresses,
+        UnknownFact? brokenService
     )
     {
         var name = current.Facts.Name;
@@ -122,7 +130,7 @@ internal sealed class OutageFindings
             var problem = $"Requests no longer reach '{name}': {brokenService.Reason}.";
             Evidence[] chain = brokenService.At is { } at ? [ChangeFinding.CreateEvidence(at)] : [];
             return ChangeFinding.Create(
-                ChangeRules.Outage,
+                ChangeRuleIds.Outage,
                 current,
                 problem,
                 "Fix the Service or the address.",
@@ -134,7 +142,7 @@ internal sealed class OutageFindings
         {
             var problem =
                 $"'{address.Facts.Caller}' can no longer reach '{name}' as '{address.Facts.Text}': {address.Endpoint.Reason}.";
-            return ChangeFinding.Create(ChangeRules.Outage, current, problem, "Fix the address.", []);
+            return ChangeFinding.Create(ChangeRuleIds.Outage, current, problem, "Fix the address.", []);
         }
 
         var isWorker = current.Target.Services.Find(current.Facts.Id)?.Role == ServiceRole.Worker;
@@ -147,44 +155,44 @@ internal sealed class OutageFindings
             const string Fix =
                 "Restore its route. If a route outside the scanned files leads to it, add it to entryPoints in spof.yml.";
             var problem = $"'{name}' was public, and no route leads to it now.";
-            return ChangeFinding.Create(ChangeRules.Outage, current, problem, Fix, current.Component.Evidence);
+            return ChangeFinding.Create(ChangeRuleIds.Outage, current, problem, Fix, current.Component.Evidence);
         }
 
         return null;
     }
 
     /// <summary>
-    /// Returns a finding if a component no longer runs but is still needed. <paramref name="rest"/> is what remains of it: its
+    /// Returns a finding if a component no longer runs but is still needed. <paramref name="remnant"/> is what remains of it: its
     /// project, or its declaration with 0 replicas.
     /// </summary>
-    private ChangeFinding? FindAbsence(
-        KnownComponent earlier,
-        ComponentState? rest,
-        AddressState[] addresses,
-        Unknown? brokenService
+    private ChangeFinding? FindMissingComponent(
+        BaselineComponent earlier,
+        ComponentState? remnant,
+        UnresolvedAddressState[] addresses,
+        UnknownFact? brokenService
     )
     {
-        if (earlier.Instances == 0 && rest is { Component.Instances.Max: 0 })
+        if (earlier.Instances == 0 && remnant is { Component.Instances.Max: 0 })
         {
             return null;
         }
 
-        var calls = rest?.Target.GetCalls(rest.Facts.Id).ToArray() ?? [];
+        var calls = remnant?.Target.GetIncomingDependencies(remnant.Facts.Id).ToArray() ?? [];
         string[] callers =
         [
             .. addresses.Select(a => a.Facts.Caller),
-            .. calls.Select(d => rest!.Target.Services.GetName(d.From)),
+            .. calls.Select(d => remnant!.Target.Services.GetName(d.From)),
         ];
-        if (FindStop(earlier, rest) is var (state, at))
+        if (FindStopReason(earlier, remnant) is var (state, at))
         {
             var effect = callers.Length > 0 ? $"but {DescribeCallers(callers)}" : "so it is down";
             var isNeeded = callers.Length > 0 || earlier.Usage != ComponentUsage.Optional;
-            return isNeeded ? Create($"'{earlier.Name}' {state}, {effect}.", at) with { IsExplicit = true } : null;
+            return isNeeded ? CreateOutageFinding($"'{earlier.Name}' {state}, {effect}.", at) with { IsExplicit = true } : null;
         }
 
         if (callers.Length > 0)
         {
-            return Create(
+            return CreateOutageFinding(
                 $"'{earlier.Name}' was removed, but {DescribeCallers(callers)}.",
                 addresses.Length > 0 ? null : calls[0].Evidence.LastOrDefault()?.At
             );
@@ -192,13 +200,13 @@ internal sealed class OutageFindings
 
         if (brokenService is not null)
         {
-            return Create($"'{earlier.Name}' was removed, but its Service remains.", brokenService.At);
+            return CreateOutageFinding($"'{earlier.Name}' was removed, but its Service remains.", brokenService.At);
         }
 
         if (earlier.IsEntryPoint && _diff.System.Projects.FirstOrDefault(p => earlier.Projects.Contains(p.Id)) is { } project)
         {
             var problem = $"'{earlier.Name}' was removed, so the project {project.AssemblyName} no longer runs.";
-            return Create(problem, new SourcePosition(project.Path, 1));
+            return CreateOutageFinding(problem, new SourcePosition(project.Path, 1));
         }
 
         if (
@@ -206,7 +214,7 @@ internal sealed class OutageFindings
             && FindRouteWithoutProxy() is { } route
         )
         {
-            return Create(
+            return CreateOutageFinding(
                 $"'{earlier.Name}' was removed, but the route '{route.Name}' still needs a proxy.",
                 route.Evidence.FirstOrDefault()?.At
             );
@@ -217,37 +225,37 @@ internal sealed class OutageFindings
             && !_diff.Components.Any(c => c.Facts is { IsEntryPoint: true, Kind: ComponentKind.Workload })
         )
         {
-            return Create($"'{earlier.Name}' was removed, and no other service is left.", null);
+            return CreateOutageFinding($"'{earlier.Name}' was removed, and no other service is left.", null);
         }
 
         // Nothing refers to it, so this is a clean removal unless it has moved into an input that is not read.
-        return _diff.NewGap is not null && earlier.Usage != ComponentUsage.Optional
-            ? Create($"'{earlier.Name}' is no longer found.", null)
+        return _diff.NewUnreadInput is not null && earlier.Usage != ComponentUsage.Optional
+            ? CreateOutageFinding($"'{earlier.Name}' is no longer found.", null)
             : null;
 
-        ChangeFinding Create(string problem, SourcePosition? place) =>
+        ChangeFinding CreateOutageFinding(string problem, SourcePosition? location) =>
             new(
-                ChangeRules.Outage,
+                ChangeRuleIds.Outage,
                 earlier.Id,
                 earlier.Name,
                 problem,
-                RestoreOrDisconnect,
-                place is null ? [] : [ChangeFinding.CreateEvidence(place, earlier.Name)]
+                RestoreOrDisconnectFix,
+                location is null ? [] : [ChangeFinding.CreateEvidence(location, earlier.Name)]
             )
             {
                 TargetId = _diff.Targets.FirstOrDefault(t => t.Target.Id == earlier.TargetId)?.Target.Id,
             };
     }
 
-    private (string State, SourcePosition? At)? FindStop(KnownComponent earlier, ComponentState? rest)
+    private (string State, SourcePosition? At)? FindStopReason(BaselineComponent earlier, ComponentState? remnant)
     {
-        if (earlier.GetIds().SelectMany(id => _stops[id]).FirstOrDefault() is { } gap)
+        if (earlier.GetIds().SelectMany(id => _stoppedWorkloadGaps[id]).FirstOrDefault() is { } gap)
         {
             return (gap.Stopped!.State, gap.At);
         }
 
-        return rest is { Component.Instances.Max: 0 }
-            ? (StoppedWorkload.NoReplicas, rest.Component.Evidence.FirstOrDefault()?.At)
+        return remnant is { Component.Instances.Max: 0 }
+            ? (StoppedWorkload.NoReplicas, remnant.Component.Evidence.FirstOrDefault()?.At)
             : null;
     }
 
@@ -258,17 +266,17 @@ internal sealed class OutageFindings
             : _diff
                 .Targets.SelectMany(t => t.Target.EntryPoints)
                 .Where(e => e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute)
-                .IntersectBy(_diff.Before.EntryPoints.Select(e => e.Id), e => e.Id)
+                .IntersectBy(_diff.Baseline.EntryPoints.Select(e => e.Id), e => e.Id)
                 .FirstOrDefault();
 
     /// <summary>Returns a finding for each entry point that <c>spof.yml</c> still lists but that no longer exists.</summary>
     private IEnumerable<ChangeFinding> FindLostEntryPoints()
     {
-        var earlier = _diff.Before.EntryPoints.Select(e => e.Name).ToHashSet(StringComparer.Ordinal);
+        var earlier = _diff.Baseline.EntryPoints.Select(e => e.Name).ToHashSet(StringComparer.Ordinal);
         return from remark in _diff.System.Remarks
             where remark.EntryPoint is not null && earlier.Contains(remark.EntryPoint)
             select new ChangeFinding(
-                ChangeRules.Outage,
+                ChangeRuleIds.Outage,
                 remark.EntryPoint!,
                 remark.EntryPoint!,
                 $"The entry point '{remark.EntryPoint}' no longer exists.",
@@ -279,21 +287,21 @@ internal sealed class OutageFindings
 
     private IEnumerable<ChangeFinding> FindMissingKeys(ComponentState current)
     {
-        var known = _diff.FindEarlier(current)?.MissingObjects ?? [];
+        var known = _diff.FindBaselineComponent(current)?.MissingObjects ?? [];
         return from required in current.Component.RequiredObjects ?? []
             where required.MissingKey is not null && current.Facts.Usage != ComponentUsage.Optional
             let missing = required.DescribeMissing()!
             where !known.Contains(missing)
             let problem = $"'{current.Facts.Name}' cannot start: {required.Name} has no key '{required.MissingKey}'."
             select ChangeFinding.Create(
-                ChangeRules.Outage,
+                ChangeRuleIds.Outage,
                 current,
                 problem,
                 "Add the key, or fix the reference.",
                 [ChangeFinding.CreateEvidence(required.At, required.Name)]
             ) with
             {
-                Subject = missing,
+                FingerprintDiscriminator = missing,
                 IsExplicit = true,
             };
     }
@@ -302,21 +310,21 @@ internal sealed class OutageFindings
     /// Returns a finding if a host name does not exist and resembles the name of a component that lost its callers or public
     /// route.
     /// </summary>
-    private ChangeFinding? FindMisspelling(AddressState address)
+    private ChangeFinding? FindMisspelledAddress(UnresolvedAddressState address)
     {
-        var similar = address.Endpoint.Candidates.Select(address.Target.Find).OfType<ComponentState>();
-        if (similar.FirstOrDefault(IsDisconnected) is not { } meant)
+        var similar = address.Endpoint.Candidates.Select(address.Target.FindComponent).OfType<ComponentState>();
+        if (similar.FirstOrDefault(IsDisconnected) is not { } intended)
         {
             return null;
         }
 
-        _reported.Add(address);
+        _reportedAddresses.Add(address);
         var problem =
-            $"'{address.Facts.Caller}' calls '{address.Facts.Text}', which does not exist, and no longer reaches '{meant.Facts.Name}'.";
-        return ChangeFinding.Create(ChangeRules.Outage, meant, problem, "Fix the address.", address.Evidence);
+            $"'{address.Facts.Caller}' calls '{address.Facts.Text}', which does not exist, and no longer reaches '{intended.Facts.Name}'.";
+        return ChangeFinding.Create(ChangeRuleIds.Outage, intended, problem, "Fix the address.", address.Evidence);
 
         bool IsDisconnected(ComponentState current) =>
-            _diff.FindEarlier(current) is { } earlier
+            _diff.FindBaselineComponent(current) is { } earlier
             && (current.Facts.Usage < earlier.Usage || (earlier.IsPublic && !current.Facts.IsPublic));
     }
 
@@ -324,20 +332,20 @@ internal sealed class OutageFindings
     /// Replaces inferred outages with one "unknown" finding when the change adds an unread input, because the components that
     /// seem to be missing may be declared there.
     /// </summary>
-    private List<ChangeFinding> ReplaceUncertain(List<ChangeFinding> findings)
+    private List<ChangeFinding> DowngradeUncertainOutages(List<ChangeFinding> findings)
     {
-        if (_diff.NewGap is not { } gap || findings.FindAll(f => !f.IsExplicit) is not [var first, ..] uncertain)
+        if (_diff.NewUnreadInput is not { } gap || findings.FindAll(f => !f.IsExplicit) is not [var first, ..] uncertain)
         {
             return findings;
         }
 
-        var names = Phrases.List(uncertain.Select(f => $"'{f.NodeName}'").Distinct(), most: 2);
+        var names = Phrases.FormatList(uncertain.Select(f => $"'{f.NodeName}'").Distinct(), maxShown: 2);
         var unknown = first with
         {
-            RuleId = ChangeRules.NewUnknown,
+            RuleId = ChangeRuleIds.NewUnknown,
             Problem = $"The state of {names} is now unknown, because {gap.At.Path} is not read completely.",
             Fix = $"Make that input readable, or accept the change. The reason is: {gap.Reason.TrimEnd('.')}.",
-            Chain = [ChangeFinding.CreateEvidence(gap.At), .. first.Chain],
+            EvidenceChain = [ChangeFinding.CreateEvidence(gap.At), .. first.EvidenceChain],
         };
         return [.. findings.Where(f => f.IsExplicit), unknown];
     }

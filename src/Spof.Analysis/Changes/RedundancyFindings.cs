@@ -5,11 +5,11 @@ namespace Spof.Analysis.Changes;
 /// <param name="changes">The changes in the ordinary findings.</param>
 internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingChange> changes)
 {
-    private const string Fix = "Restore the redundancy, or accept the risk.";
+    private const string RestoreRedundancyFix = "Restore the redundancy, or accept the risk.";
 
     /// <summary>The new, worse and newly accepted failure findings, by failing component.</summary>
-    private readonly ILookup<(string? TargetId, string NodeId), FindingChange> _failures = changes
-        .Where(c => c is { Kind: <= ChangeKind.Accepted, Now: { IsAboutFailure: true, Nodes.IsEmpty: true } })
+    private readonly ILookup<(string? TargetId, string NodeId), FindingChange> _failureChangesByComponent = changes
+        .Where(c => c is { Kind: <= FindingChangeKind.Accepted, Now: { IsAboutFailure: true, Nodes.IsEmpty: true } })
         .SelectMany(
             c => c.Now!.Witness.Take(1).Append(c.NodeId).Distinct(),
             (change, id) => (Key: (change.Now!.TargetId, id), change)
@@ -21,16 +21,16 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             .Components.Where(c =>
                 c.Component.CanFail && c.Facts is { IsRedundancyKnown: true, Usage: not ComponentUsage.Optional }
             )
-            .Select(Find)
+            .Select(FindLostRedundancy)
             .OfType<ChangeFinding>();
 
     /// <summary>
     /// Describes the lost redundancy as a sentence predicate, and indicates whether it concerns placement. Returns null if none
     /// is lost.
     /// </summary>
-    private static (string Text, bool IsPlacement)? DescribeLoss(
-        KnownComponent earlier,
-        KnownComponent current,
+    private static (string Text, bool IsPlacement)? DescribeLostRedundancy(
+        BaselineComponent earlier,
+        BaselineComponent current,
         FindingChange[] warnings,
         bool isPlacementKnown
     )
@@ -63,13 +63,13 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             : null;
     }
 
-    private ChangeFinding? Find(ComponentState current)
+    private ChangeFinding? FindLostRedundancy(ComponentState current)
     {
-        var failures = _failures[(current.Facts.TargetId, current.Facts.Id)];
+        var failures = _failureChangesByComponent[(current.Facts.TargetId, current.Facts.Id)];
 
         // An error already fails the gate, and an accepted risk is a decision of the user.
         if (
-            diff.FindEarlier(current) is not { } earlier
+            diff.FindBaselineComponent(current) is not { } earlier
             || failures.Any(c => c.Now is { IsAccepted: true } or { Level: FindingLevel.Error })
         )
         {
@@ -79,7 +79,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
         // A replica count that only spof.yml declares has no placement.
         FindingChange[] warnings = [.. failures.Where(c => c.Now!.Level == FindingLevel.Warning)];
         if (
-            DescribeLoss(earlier, current.Facts, warnings, isPlacementKnown: !current.Component.Placements.IsEmpty)
+            DescribeLostRedundancy(earlier, current.Facts, warnings, isPlacementKnown: !current.Component.Placements.IsEmpty)
             is not var (loss, isPlacement)
         )
         {
@@ -88,10 +88,16 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
 
         var counts =
             current.Facts.Instances < earlier.Instances
-                ? $" It runs {Phrases.Count(current.Facts.Instances.Value, "instance", "instances")} instead of {earlier.Instances}."
+                ? $" It runs {Phrases.FormatCount(current.Facts.Instances.Value, "instance", "instances")} instead of {earlier.Instances}."
                 : "";
         var placements = isPlacement ? current.Component.Placements.SelectMany(p => p.Evidence) : [];
         var chain = placements.Concat(current.Component.Evidence).Distinct();
-        return ChangeFinding.Create(ChangeRules.LostRedundancy, current, $"'{current.Facts.Name}' {loss}.{counts}", Fix, chain);
+        return ChangeFinding.Create(
+            ChangeRuleIds.LostRedundancy,
+            current,
+            $"'{current.Facts.Name}' {loss}.{counts}",
+            RestoreRedundancyFix,
+            chain
+        );
     }
 }

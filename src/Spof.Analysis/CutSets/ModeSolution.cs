@@ -9,73 +9,75 @@ internal sealed class ModeSolution
 
     private ModeSolution(
         FunctionGraph graph,
-        int[] asked,
+        int[] entryFunctions,
         Lazy<EvaluationOrder> order,
-        FamilyTable[] leaves,
-        CutFamily[][] families
+        CutSetFamilyTable[] leaves,
+        CutSetFamily[][] families
     )
     {
         _order = order;
         Graph = graph;
-        Asked = asked;
-        Leaves = leaves;
+        EntryFunctions = entryFunctions;
+        LeafFamiliesByScope = leaves;
         Families = families;
     }
 
     public FunctionGraph Graph { get; }
 
     /// <summary>The function of each entry point, or -1 when its component does not exist.</summary>
-    public int[] Asked { get; }
+    public int[] EntryFunctions { get; }
 
     /// <summary>The functions that the entry points depend on, in evaluation order.</summary>
     public EvaluationOrder Order => _order.Value;
 
     /// <summary>The direct cut sets for each failure scope, with one row per function.</summary>
-    public FamilyTable[] Leaves { get; }
+    public CutSetFamilyTable[] LeafFamiliesByScope { get; }
 
     /// <summary>The cut sets, indexed by failure scope and then by entry point.</summary>
-    public CutFamily[][] Families { get; }
+    public CutSetFamily[][] Families { get; }
 
     /// <param name="graph">The function graph for one mode and assumption.</param>
     /// <param name="events">One event table per failure scope.</param>
     /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>
-    /// <param name="earlier">Existing solutions, which are reused when the graph and its direct cut sets are identical.</param>
+    /// <param name="existingSolutions">Existing solutions, which are reused when the graph and its direct cut sets are identical.</param>
     /// <param name="cancellation">A token that cancels the operation.</param>
     public static ModeSolution Solve(
         FunctionGraph graph,
-        EventTable[] events,
+        FailureEventTable[] events,
         int maxOrder,
-        List<ModeSolution> earlier,
+        List<ModeSolution> existingSolutions,
         CancellationToken cancellation
     )
     {
-        int[] asked = [.. graph.Index.Target.EntryPoints.Select(graph.EntryFunction)];
-        var alike = earlier.Where(s => s.Asked.AsSpan().SequenceEqual(asked) && s.Graph.HasSameStructureAs(graph)).ToArray();
-        var leaves = new FamilyTable[events.Length];
-        var families = new CutFamily[events.Length][];
-        var order = new Lazy<EvaluationOrder>(() => new EvaluationOrder(graph, asked.Where(f => f >= 0)));
+        int[] entryFunctions = [.. graph.Index.Target.EntryPoints.Select(graph.GetEntryPointFunction)];
+        var sameStructure = existingSolutions
+            .Where(s => s.EntryFunctions.AsSpan().SequenceEqual(entryFunctions) && s.Graph.HasSameStructureAs(graph))
+            .ToArray();
+        var leaves = new CutSetFamilyTable[events.Length];
+        var families = new CutSetFamily[events.Length][];
+        var order = new Lazy<EvaluationOrder>(() => new EvaluationOrder(graph, entryFunctions.Where(f => f >= 0)));
         for (var u = 0; u < events.Length; u++)
         {
-            leaves[u] = LeafFamilies.FromGraph(graph, events[u], maxOrder);
-            var same = Array.Find(alike, s => s.Leaves[u].HasSameRowsAs(leaves[u]));
+            leaves[u] = LeafCutSets.FromGraph(graph, events[u], maxOrder);
+            var same = Array.Find(sameStructure, s => s.LeafFamiliesByScope[u].HasSameRowsAs(leaves[u]));
             if (same is not null)
             {
                 families[u] = same.Families[u];
                 continue;
             }
 
-            families[u] = FamilySolver.Solve(
+            families[u] = CutSetFamilySolver.Solve(
                 graph,
                 order.Value,
-                asked,
+                entryFunctions,
                 leaves[u],
                 events[u].Count,
-                events[u].PairedCount,
+                events[u].PairableEventCount,
                 maxOrder,
                 cancellation
             );
         }
 
-        return new ModeSolution(graph, asked, order, leaves, families);
+        return new ModeSolution(graph, entryFunctions, order, leaves, families);
     }
 }

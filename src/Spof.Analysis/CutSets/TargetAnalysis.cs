@@ -14,69 +14,69 @@ internal sealed class TargetAnalysis
 {
     private TargetAnalysis(
         TargetIndex index,
-        EventTable[] events,
-        Dictionary<Mode, SolvedMode> solutions,
-        ImmutableArray<EntryCalls> requests,
-        OpenLosses open,
+        FailureEventTable[] events,
+        Dictionary<OperationMode, ModeSolutionPair> solutions,
+        ImmutableArray<EntryPointCallAnalysis> requests,
+        UnresolvedCallSimulator unresolvedCallSimulator,
         TargetAssessment assessment
     )
     {
-        Open = open;
+        UnresolvedCallSimulator = unresolvedCallSimulator;
         Index = index;
-        Events = events;
+        EventTables = events;
         Solutions = solutions;
-        Requests = requests;
+        CallAnalyses = requests;
         Assessment = assessment;
     }
 
     public TargetIndex Index { get; }
 
     /// <summary>The event table for each failure scope.</summary>
-    public EventTable[] Events { get; }
+    public FailureEventTable[] EventTables { get; }
 
-    public Dictionary<Mode, SolvedMode> Solutions { get; }
+    public Dictionary<OperationMode, ModeSolutionPair> Solutions { get; }
 
     /// <summary>The retry and timeout analysis of each entry point.</summary>
-    public ImmutableArray<EntryCalls> Requests { get; }
+    public ImmutableArray<EntryPointCallAnalysis> CallAnalyses { get; }
 
     /// <summary>Determines which failures leave the state of an entry point unknown.</summary>
-    public OpenLosses Open { get; }
+    public UnresolvedCallSimulator UnresolvedCallSimulator { get; }
 
     public TargetAssessment Assessment { get; }
 
     public static TargetAnalysis AnalyzeTarget(DeploymentTarget target, AnalysisOptions options, CancellationToken cancellation)
     {
         var index = new TargetIndex(target);
-        var events = EventTable.All(index);
-        var earlier = new List<ModeSolution>();
-        var solutions = new Dictionary<Mode, SolvedMode>();
+        var events = FailureEventTable.CreateAll(index);
+        var existingSolutions = new List<ModeSolution>();
+        var solutions = new Dictionary<OperationMode, ModeSolutionPair>();
         foreach (var mode in Modes.All)
         {
             solutions.Add(
                 mode,
-                mode == Mode.Write && index.WritesAsItReads
-                    ? solutions[Mode.Read]
-                    : SolvedMode.Solve(index, events, mode, Math.Min(options.MaxOrder, 2), earlier, cancellation)
+                mode == OperationMode.Write && index.AreReadAndWriteEquivalent
+                    ? solutions[OperationMode.Read]
+                    : ModeSolutionPair.Solve(index, events, mode, Math.Min(options.MaxOrder, 2), existingSolutions, cancellation)
             );
         }
 
-        var listed = new ListedCuts(events, solutions);
-        var unknowns = new DecidingUnknowns(index);
+        var selector = new CutSetSelector(events, solutions);
+        var unknowns = new CutSetUnknownsCache(index);
         var entryPoints = target.EntryPoints;
-        var answers = new EntryPointAssessment[entryPoints.Length, Modes.All.Length];
+        var assessments = new EntryPointAssessment[entryPoints.Length, Modes.All.Length];
         ImmutableArray<CutSet>[] explained = [];
         for (var m = 0; m < Modes.All.Length; m++)
         {
             var mode = Modes.All[m];
             if (m == 0 || !ReferenceEquals(solutions[mode], solutions[Modes.All[m - 1]]))
             {
-                var cuts = Enumerable.Range(0, entryPoints.Length).Select(e => listed.ListCuts(mode, e)).ToArray();
-                explained = Explain(solutions[mode], events, unknowns, cuts, cancellation);
+                var cuts = Enumerable.Range(0, entryPoints.Length).Select(e => selector.SelectCutSets(mode, e)).ToArray();
+                explained = ExplainCutSets(solutions[mode], events, unknowns, cuts, cancellation);
             }
 
             for (var e = 0; e < entryPoints.Length; e++)
             {
-                answers[e, m] = new EntryPointAssessment
+                assessments[e, m] = new EntryPointAssessment
                 {
                     EntryPointId = entryPoints[e].Id,
                     Mode = mode,
@@ -86,8 +86,8 @@ internal sealed class TargetAnalysis
         }
 
         var requests = RequestAnalysis.AnalyzeRequests(index, cancellation);
-        var open = new OpenLosses(index);
-        var openCalls = open.Ways.All();
+        var open = new UnresolvedCallSimulator(index);
+        var unresolvedCalls = open.UnresolvedCalls.GetAllUnresolvedCalls();
         return new TargetAnalysis(
             index,
             events,
@@ -97,14 +97,14 @@ internal sealed class TargetAnalysis
             new TargetAssessment
             {
                 TargetId = target.Id,
-                EntryPoints = [.. answers.Cast<EntryPointAssessment>()],
-                OpenCalls = openCalls,
+                EntryPoints = [.. assessments.Cast<EntryPointAssessment>()],
+                OpenCalls = unresolvedCalls,
                 Capacity = CapacityAnalysis.AnalyzeCapacity(index, options.LoadFactor, cancellation),
-                JointLosses = JointLossTable.TableOfLosses(index),
-                Availability = options.Availability
-                    ? KnownEstimates.WithoutOpenCalls(
-                        AvailabilityAnalysis.Estimate(index, AvailabilityFigures.Default, cancellation),
-                        openCalls
+                JointLosses = CommonCauseAnalysis.Analyze(index),
+                Availability = options.ShouldEstimateAvailability
+                    ? IncompleteEstimateFilter.WithdrawIncompleteEstimates(
+                        AvailabilityAnalysis.Estimate(index, AvailabilityDefaults.Default, cancellation),
+                        unresolvedCalls
                     )
                     : null,
                 Requests = [.. requests.Select(r => r.Assessment)],
@@ -113,27 +113,27 @@ internal sealed class TargetAnalysis
         );
     }
 
-    private static ImmutableArray<CutSet>[] Explain(
-        SolvedMode solved,
-        EventTable[] events,
-        DecidingUnknowns unknowns,
-        List<ListedCut>[] cuts,
+    private static ImmutableArray<CutSet>[] ExplainCutSets(
+        ModeSolutionPair solved,
+        FailureEventTable[] events,
+        CutSetUnknownsCache unknowns,
+        List<SelectedCutSet>[] cuts,
         CancellationToken cancellation
     )
     {
         var explained = cuts.Select(c => new List<CutSet>(c.Count)).ToArray();
         var byLoss = cuts.SelectMany((list, entryPoint) => list.Select(cut => (Cut: cut, EntryPoint: entryPoint)))
             .GroupBy(x => x.Cut, x => x.EntryPoint);
-        var certain = new Explainer(solved.Favourable, solved.Favourable, events, unknowns);
-        var possible = new Explainer(solved.Unfavourable, solved.Favourable, events, unknowns);
+        var certain = new CutSetExplainer(solved.Optimistic, solved.Optimistic, events, unknowns);
+        var possible = new CutSetExplainer(solved.Pessimistic, solved.Optimistic, events, unknowns);
         foreach (var group in byLoss)
         {
             cancellation.ThrowIfCancellationRequested();
             var cut = group.Key;
-            var isCertain = cut.Verdict == Verdict.Certain;
+            var isCertain = cut.Verdict == OutageCertainty.Certain;
             var explainer = isCertain ? certain : possible;
-            explainer.Lose(cut.Universe, cut.Loss);
-            var lost = EventsOf(events[(int)cut.Universe], cut.Loss);
+            explainer.PropagateFailure(cut.Scope, cut.Failure);
+            var lost = GetFailureEvents(events[(int)cut.Scope], cut.Failure);
             foreach (var entryPoint in group)
             {
                 explained[entryPoint]
@@ -141,29 +141,29 @@ internal sealed class TargetAnalysis
                         new CutSet(
                             lost,
                             cut.Verdict,
-                            explainer.Witness(entryPoint),
-                            isCertain ? [] : explainer.Unknowns(entryPoint)
+                            explainer.GetFailurePath(entryPoint),
+                            isCertain ? [] : explainer.FindDecidingUnknowns(entryPoint)
                         )
                     );
             }
         }
 
-        return [.. explained.Select(list => list.Order(CutSetOrder.Instance).ToImmutableArray())];
+        return [.. explained.Select(list => list.Order(CutSetComparer.Instance).ToImmutableArray())];
     }
 
-    private static ImmutableArray<FailureEvent> EventsOf(EventTable table, Loss loss)
+    private static ImmutableArray<FailureEvent> GetFailureEvents(FailureEventTable table, FailureCombination loss)
     {
         if (loss.IsSingle)
         {
-            return [table[loss.First]];
+            return [table[loss.FirstEvent]];
         }
 
-        if (loss.First == loss.Second)
+        if (loss.FirstEvent == loss.SecondEvent)
         {
-            return [table[loss.First] with { Count = 2 }];
+            return [table[loss.FirstEvent] with { Count = 2 }];
         }
 
-        var (a, b) = (table[loss.First], table[loss.Second]);
-        return CutSetOrder.Compare(a, b) <= 0 ? [a, b] : [b, a];
+        var (a, b) = (table[loss.FirstEvent], table[loss.SecondEvent]);
+        return CutSetComparer.Compare(a, b) <= 0 ? [a, b] : [b, a];
     }
 }

@@ -8,13 +8,19 @@ namespace Spof.Analysis.FaultTrees;
 /// </summary>
 public sealed class FaultTree
 {
-    internal FaultTree(string name, string topName, ImmutableArray<BasicEvent> events, ImmutableArray<Gate> gates, int top)
+    internal FaultTree(
+        string name,
+        string topName,
+        ImmutableArray<BasicEvent> events,
+        ImmutableArray<FaultTreeGate> gates,
+        int top
+    )
     {
         Name = name;
         TopName = topName;
         Events = events;
         Gates = gates;
-        Top = top;
+        TopNode = top;
     }
 
     public string Name { get; }
@@ -24,10 +30,10 @@ public sealed class FaultTree
     /// <summary>The basic events that the top event depends on, in the order of their definition.</summary>
     public ImmutableArray<BasicEvent> Events { get; }
 
-    public ImmutableArray<Gate> Gates { get; }
+    public ImmutableArray<FaultTreeGate> Gates { get; }
 
     /// <summary>The node of the top event. A top event that always or never occurs is a gate without children.</summary>
-    public int Top { get; }
+    public int TopNode { get; }
 
     /// <summary>Validates a model and compiles the part that its top event depends on.</summary>
     /// <param name="model">The model to compile.</param>
@@ -40,7 +46,7 @@ public sealed class FaultTree
 
     internal bool IsEvent(int node) => node < Events.Length;
 
-    internal Gate GateOf(int node) => Gates[node - Events.Length];
+    internal FaultTreeGate GetGate(int node) => Gates[node - Events.Length];
 }
 
 public sealed record BasicEvent(string Name, double? Probability);
@@ -51,12 +57,12 @@ public sealed record BasicEvent(string Name, double? Probability);
 /// A value from 1 to the number of children. Without children, 0 is always true and 1 is always false.
 /// </param>
 /// <param name="Children">The child nodes, all with lower numbers than this gate.</param>
-public sealed record Gate(string Name, int Threshold, ImmutableArray<int> Children)
+public sealed record FaultTreeGate(string Name, int Threshold, ImmutableArray<int> Children)
 {
     public bool IsOr => Threshold == 1;
 
     public bool IsAnd => Threshold == Children.Length && Threshold > 1;
 
     /// <summary>True for the gate without children that always fails.</summary>
-    internal bool IsAlways => Threshold == 0;
+    internal bool IsAlwaysFailed => Threshold == 0;
 }

@@ -1,9 +1,9 @@
 namespace Spof.Analysis.FaultTrees;
 
 /// <summary>A location in a fault tree input. The default value denotes an element that was created in code.</summary>
-/// <param name="Source">The zero-based index of the input.</param>
+/// <param name="InputIndex">The zero-based index of the input.</param>
 /// <param name="Line">The one-based line number, or 0 when unknown.</param>
-public readonly record struct Place(int Source, int Line);
+public readonly record struct FaultTreeLocation(int InputIndex, int Line);
 
 /// <summary>An uncompiled fault tree of named gates and events. See <see cref="FaultTree.Compile"/>.</summary>
 /// <param name="Name">The name of the model.</param>
@@ -13,37 +13,39 @@ public readonly record struct Place(int Source, int Line);
 public sealed record FaultTreeModel(
     string Name,
     ImmutableArray<GateDefinition> Gates,
-    ImmutableArray<EventDefinition> Events,
-    ImmutableArray<HouseDefinition> HouseEvents
+    ImmutableArray<BasicEventDefinition> Events,
+    ImmutableArray<HouseEventDefinition> HouseEvents
 );
 
-public sealed record GateDefinition(string Name, Formula Formula, Place Place = default);
+public sealed record GateDefinition(string Name, GateFormula Formula, FaultTreeLocation Location = default);
 
 /// <param name="Name">The name, which is unique among gates and events.</param>
 /// <param name="Probability">The probability from 0 to 1, or null when unknown.</param>
-/// <param name="Place">The location of the definition.</param>
-public sealed record EventDefinition(string Name, double? Probability = null, Place Place = default);
+/// <param name="Location">The location of the definition.</param>
+public sealed record BasicEventDefinition(string Name, double? Probability = null, FaultTreeLocation Location = default);
 
-public sealed record HouseDefinition(string Name, bool State, Place Place = default);
+public sealed record HouseEventDefinition(string Name, bool IsTrue, FaultTreeLocation Location = default);
 
 /// <summary>A formula over gates and events.</summary>
-public abstract record Formula
+public abstract record GateFormula
 {
-    public static Formula FormulaOfGate(string name) => new ReferenceFormula(name);
+    public static GateFormula CreateReference(string name) => new ReferenceFormula(name);
 
-    public static Formula And(params Formula[] arguments) => new OperationFormula(FormulaOperator.And, [.. arguments]);
+    public static GateFormula CreateAnd(params GateFormula[] arguments) =>
+        new OperationFormula(FormulaOperator.And, [.. arguments]);
 
-    public static Formula Or(params Formula[] arguments) => new OperationFormula(FormulaOperator.Or, [.. arguments]);
+    public static GateFormula CreateOr(params GateFormula[] arguments) =>
+        new OperationFormula(FormulaOperator.Or, [.. arguments]);
 
-    public static Formula AtLeast(int minimum, params Formula[] arguments) =>
+    public static GateFormula CreateAtLeast(int minimum, params GateFormula[] arguments) =>
         new OperationFormula(FormulaOperator.AtLeast, [.. arguments], minimum);
 
-    public static Formula Not(Formula argument) => new OperationFormula(FormulaOperator.Not, [argument]);
+    public static GateFormula CreateNot(GateFormula argument) => new OperationFormula(FormulaOperator.Not, [argument]);
 }
 
-public sealed record ReferenceFormula(string Name, Place Place = default) : Formula;
+public sealed record ReferenceFormula(string Name, FaultTreeLocation Location = default) : GateFormula;
 
-public sealed record ConstantFormula(bool Value) : Formula;
+public sealed record ConstantFormula(bool Value) : GateFormula;
 
 /// <param name="Operator">The operator that combines the arguments.</param>
 /// <param name="Arguments">The arguments, in source order.</param>
@@ -51,14 +53,14 @@ public sealed record ConstantFormula(bool Value) : Formula;
 /// The minimum number of true arguments, for <see cref="FormulaOperator.AtLeast"/> and <see cref="FormulaOperator.Cardinality"/>.
 /// </param>
 /// <param name="Maximum">The maximum number of true arguments, for <see cref="FormulaOperator.Cardinality"/>.</param>
-/// <param name="Place">The location of the formula.</param>
+/// <param name="Location">The location of the formula.</param>
 public sealed record OperationFormula(
     FormulaOperator Operator,
-    ImmutableArray<Formula> Arguments,
+    ImmutableArray<GateFormula> Arguments,
     int Minimum = 0,
     int Maximum = 0,
-    Place Place = default
-) : Formula;
+    FaultTreeLocation Location = default
+) : GateFormula;
 
 public enum FormulaOperator
 {

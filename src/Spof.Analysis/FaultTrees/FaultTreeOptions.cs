@@ -8,10 +8,10 @@ public sealed record FaultTreeOptions
     /// </summary>
     public int? MaxOrder { get; init; }
 
-    public bool CutSets { get; init; } = true;
+    public bool ShouldFindCutSets { get; init; } = true;
 
     /// <summary>Whether to compute the top event probability and importance measures. Every event needs a probability.</summary>
-    public bool Probability { get; init; } = true;
+    public bool ShouldComputeProbability { get; init; } = true;
 
     /// <summary>The maximum number of nodes in a decision diagram before it is abandoned. A node takes about 30 bytes.</summary>
     public int NodeLimit { get; init; } = 1 << 24;

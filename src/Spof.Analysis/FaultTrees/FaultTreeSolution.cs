@@ -5,26 +5,27 @@ namespace Spof.Analysis.FaultTrees;
 /// <summary>The results for the top event of a fault tree. Each missing result has an accompanying reason.</summary>
 public sealed record FaultTreeSolution
 {
-    private Probabilities? _probabilities;
+    private FaultTreeProbabilities? _probabilities;
 
     public required FaultTree Tree { get; init; }
 
     public MinimalCutSets? CutSets { get; init; }
 
-    public string? WhyNoCutSets { get; init; }
+    public string? MissingCutSetsReason { get; init; }
 
     /// <summary>The probability of the top event for independent basic events. It is exact, apart from rounding.</summary>
-    public double? Probability => Probabilities?.Top;
+    public double? Probability => Probabilities?.TopEventProbability;
 
-    public string? WhyNoProbability { get; init; }
+    public string? MissingProbabilityReason { get; init; }
 
     /// <summary>The importance measures, in the order of the tree's events. Empty when there is no probability.</summary>
     public ImmutableArray<EventImportance> Importances => Probabilities?.Importances ?? [];
 
     /// <summary>Computes the top event probability for other event probabilities. Null when there is no probability.</summary>
-    internal TopFunction? Function { get; init; }
+    internal TopEventFunction? ProbabilityFunction { get; init; }
 
-    private Probabilities? Probabilities => _probabilities ??= Function is null ? null : new Probabilities(Tree, Function);
+    private FaultTreeProbabilities? Probabilities =>
+        _probabilities ??= ProbabilityFunction is null ? null : new FaultTreeProbabilities(Tree, ProbabilityFunction);
 
     /// <exception cref="OperationCanceledException">The operation was canceled.</exception>
     public static FaultTreeSolution Solve(
@@ -40,7 +41,7 @@ public sealed record FaultTreeSolution
 /// the probability of the event. See Y. Dutuit and A. Rauzy, <em>Efficient algorithms to assess component and gate importance in
 /// fault tree analysis</em>, Reliability Engineering and System Safety 72 (2001).
 /// </remarks>
-/// <param name="Event">The index of the event.</param>
+/// <param name="EventIndex">The index of the event.</param>
 /// <param name="Birnbaum">P1 - P0: the increase in the top event probability when the event occurs.</param>
 /// <param name="Criticality">
 /// (P1 - P0) q / P: the fraction of top events in which the event is decisive. Equals 1 - 1 / RRW.
@@ -49,7 +50,7 @@ public sealed record FaultTreeSolution
 /// <param name="RiskAchievementWorth">P1 / P.</param>
 /// <param name="RiskReductionWorth">P / P0. Infinite when the top event cannot occur without the event.</param>
 public sealed record EventImportance(
-    int Event,
+    int EventIndex,
     double Birnbaum,
     double Criticality,
     double FussellVesely,

@@ -6,11 +6,11 @@ namespace Spof.Analysis.FaultTrees;
 /// <summary>The minimal cut sets of a top event. They are counted on the decision diagram and enumerated lazily.</summary>
 public sealed class MinimalCutSets
 {
-    private readonly CutSetWalk _walk;
+    private readonly CutSetEnumerator _enumerator;
 
-    internal MinimalCutSets(ImmutableArray<BigInteger> countByOrder, CutSetWalk walk)
+    internal MinimalCutSets(ImmutableArray<BigInteger> countByOrder, CutSetEnumerator enumerator)
     {
-        _walk = walk;
+        _enumerator = enumerator;
         CountByOrder = countByOrder;
     }
 
@@ -19,13 +19,14 @@ public sealed class MinimalCutSets
     /// </summary>
     public ImmutableArray<BigInteger> CountByOrder { get; }
 
-    public BigInteger Total => CountByOrder.Aggregate(BigInteger.Zero, (sum, count) => sum + count);
+    public BigInteger TotalCount => CountByOrder.Aggregate(BigInteger.Zero, (sum, count) => sum + count);
 
     /// <summary>
     /// Enumerates the sets in a deterministic order, smallest first. Each set lists event indexes in ascending order.
     /// </summary>
-    public IEnumerable<ImmutableArray<int>> List() => Enumerable.Range(0, CountByOrder.Length).SelectMany(OfOrder);
+    public IEnumerable<ImmutableArray<int>> EnumerateAll() =>
+        Enumerable.Range(0, CountByOrder.Length).SelectMany(EnumerateByOrder);
 
-    public IEnumerable<ImmutableArray<int>> OfOrder(int order) =>
-        order < 0 || order >= CountByOrder.Length || CountByOrder[order].IsZero ? [] : _walk.OfOrder(order);
+    public IEnumerable<ImmutableArray<int>> EnumerateByOrder(int order) =>
+        order < 0 || order >= CountByOrder.Length || CountByOrder[order].IsZero ? [] : _enumerator.EnumerateByOrder(order);
 }

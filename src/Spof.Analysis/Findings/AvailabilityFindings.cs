@@ -10,118 +10,128 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal sealed class AvailabilityFindings(TargetAnalysis analysis)
 {
-    private const string Missed = "SPOF7030";
-    private const string ExtraNine = "SPOF7031";
+    private const string MissedSloRuleId = "SPOF7030";
+    private const string ExtraNineRuleId = "SPOF7031";
 
     /// <summary>The largest share of an entry point's error budget that one hard dependency should use.</summary>
-    private const double ShareOfOne = 0.1;
+    private const double MaxErrorBudgetShare = 0.1;
 
     private readonly DeploymentTarget _target = analysis.Index.Target;
 
-    public IEnumerable<Finding> All() => MissedTargets().Concat(MissingNines());
+    public IEnumerable<Finding> FindAll() => FindMissedSlos().Concat(FindDependenciesWithoutExtraNine());
 
-    private IEnumerable<Finding> MissedTargets()
+    private IEnumerable<Finding> FindMissedSlos()
     {
         var estimates = analysis.Assessment.Availability?.EntryPoints.ToLookup(e => e.EntryPointId, StringComparer.Ordinal);
         foreach (var entryPoint in _target.EntryPoints)
         {
             EntryPointAvailability[] missed =
             [
-                .. estimates?[entryPoint.Id].Where(e => Known(e) < entryPoint.TargetOf(e.Mode)) ?? [],
+                .. estimates?[entryPoint.Id].Where(e => GetPercentOrUpperBound(e) < entryPoint.GetSlo(e.Mode)) ?? [],
             ];
             if (missed.Length > 0)
             {
-                yield return OfMissed(entryPoint, missed);
+                yield return CreateMissedSloFinding(entryPoint, missed);
             }
         }
     }
 
     /// <summary>Returns the estimated availability in percent, or its upper bound if there is no estimate.</summary>
-    private static double? Known(EntryPointAvailability estimate) => estimate.Percent ?? estimate.HighestPercent;
+    private static double? GetPercentOrUpperBound(EntryPointAvailability estimate) => estimate.Percent ?? estimate.HighestPercent;
 
-    private Finding OfMissed(EntryPoint entryPoint, EntryPointAvailability[] missed)
+    private Finding CreateMissedSloFinding(EntryPoint entryPoint, EntryPointAvailability[] missed)
     {
         // Only measured figures prove a miss; default figures and SLAs do not.
-        var isProven = missed.Any(e => e.AtMostPercent < entryPoint.TargetOf(e.Mode));
-        var worst = missed.MinBy(e => (isProven ? e.AtMostPercent ?? 100 : Known(e)) - entryPoint.TargetOf(e.Mode))!;
-        var (percent, wanted) = ((isProven ? worst.AtMostPercent : Known(worst))!.Value, entryPoint.TargetOf(worst.Mode)!.Value);
+        var isProven = missed.Any(e => e.AtMostPercent < entryPoint.GetSlo(e.Mode));
+        var worst = missed.MinBy(e =>
+            (isProven ? e.AtMostPercent ?? 100 : GetPercentOrUpperBound(e)) - entryPoint.GetSlo(e.Mode)
+        )!;
+        var (percent, wanted) = (
+            (isProven ? worst.AtMostPercent : GetPercentOrUpperBound(worst))!.Value,
+            entryPoint.GetSlo(worst.Mode)!.Value
+        );
         var mode = missed.Length == 1 ? $" for {worst.Mode.ToString().ToLowerInvariant()}s" : "";
         var verb = isProven ? "misses" : "is estimated to miss";
-        var (down, allowed) = (EntryPointAvailability.MinutesPerYear(percent), EntryPointAvailability.MinutesPerYear(wanted));
+        var (down, allowed) = (
+            EntryPointAvailability.GetDowntimeMinutesPerYear(percent),
+            EntryPointAvailability.GetDowntimeMinutesPerYear(wanted)
+        );
 
         // Close to the SLO, rounded values would look equal.
         var isExact = isProven || worst.IsStated || down < 2 * allowed;
-        var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{NameOf(worst.Shares[0].NodeId)}'.";
+        var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{GetNodeName(worst.Shares[0].NodeId)}'.";
         var level = isProven
-            ? JudgedLevel.Warning("measured figures show it")
-            : JudgedLevel.Note("it is an estimate without measured figures");
-        var (confidence, verdict) = isProven ? (Confidence.High, Verdict.Certain) : (Confidence.Medium, Verdict.Possible);
+            ? SeverityDecision.CreateWarning("measured figures show it")
+            : SeverityDecision.CreateNote("it is an estimate without measured figures");
+        var (confidence, verdict) = isProven
+            ? (Confidence.High, OutageCertainty.Certain)
+            : (Confidence.Medium, OutageCertainty.Possible);
         return new FindingDraft
         {
-            RuleId = Missed,
+            RuleId = MissedSloRuleId,
             Level = level,
             Message =
-                $"'{entryPoint.Name}' {verb} its SLO of {Percent(wanted)}{mode}: {Downtime.Text(down, isExact)} of downtime a year, {Downtime.Exact(allowed)} allowed.{cause}",
+                $"'{entryPoint.Name}' {verb} its SLO of {FormatPercent(wanted)}{mode}: {DowntimeFormatter.Format(down, isExact)} of downtime a year, {DowntimeFormatter.FormatExact(allowed)} allowed.{cause}",
             NodeId = entryPoint.Id,
             NodeName = entryPoint.Name,
             Modes = [.. missed.Select(e => e.Mode)],
-            Chain = [.. entryPoint.Evidence.Take(1), .. worst.Shares.Take(1).SelectMany(s => EvidenceOf(s.NodeId))],
+            Chain = [.. entryPoint.Evidence.Take(1), .. worst.Shares.Take(1).SelectMany(s => GetDeclarationEvidence(s.NodeId))],
             EntryPoints = [entryPoint],
-            Stops = false,
+            AreEntryPointsDown = false,
             Confidence = confidence,
             Verdict = verdict,
-            Fix = Fixes.MissedTarget.ToString(),
-        }.In(analysis);
+            Fix = Fixes.ReduceMainDowntimeCause.ToString(),
+        }.ToFinding(analysis);
     }
 
-    private IEnumerable<Finding> MissingNines() =>
-        from impact in Impact.All(analysis, 1)
+    private IEnumerable<Finding> FindDependenciesWithoutExtraNine() =>
+        from impact in EntryPointImpact.FindAll(analysis, 1)
         let lost = impact.Cut.Events[0]
         let entryPoint = _target.EntryPoints[impact.EntryPoint]
         where
-            impact.Cut.Verdict == Verdict.Certain
+            impact.Cut.Verdict == OutageCertainty.Certain
             && lost.Class <= FailureClass.ThirdParty
-            && entryPoint.TargetOf(impact.Mode) is not null
+            && entryPoint.GetSlo(impact.Mode) is not null
         let component = analysis.Index.Components[analysis.Index.IndexOf(lost.NodeId)]
-        let figure = ComponentFigure.ForComponent(component, AvailabilityFigures.Default)
-        let allowed = ShareOfOne * (100 - entryPoint.TargetOf(impact.Mode)!.Value) / 100
-        where figure.IsItsOwn && figure.Unavailability.Expected > allowed * (1 + 1e-9)
+        let figure = ComponentAvailability.FromComponent(component, AvailabilityDefaults.Default)
+        let allowed = MaxErrorBudgetShare * (100 - entryPoint.GetSlo(impact.Mode)!.Value) / 100
+        where figure.IsComponentSpecific && figure.Unavailability.Expected > allowed * (1 + 1e-9)
         group (impact.Mode, EntryPoint: entryPoint, Allowed: allowed) by (Component: component, Figure: figure) into needs
-        select OfMissingNine(needs.Key.Component, needs.Key.Figure, [.. needs]);
+        select CreateExtraNineFinding(needs.Key.Component, needs.Key.Figure, [.. needs]);
 
-    private Finding OfMissingNine(
+    private Finding CreateExtraNineFinding(
         Component component,
-        ComponentFigure figure,
-        (Mode Mode, EntryPoint EntryPoint, double Allowed)[] needs
+        ComponentAvailability figure,
+        (OperationMode Mode, EntryPoint EntryPoint, double Allowed)[] requirements
     )
     {
-        var strictest = needs.MinBy(n => n.Allowed);
+        var strictest = requirements.MinBy(n => n.Allowed);
         return new FindingDraft
         {
-            RuleId = ExtraNine,
-            Level = JudgedLevel.Note("a missing margin causes no outage by itself"),
+            RuleId = ExtraNineRuleId,
+            Level = SeverityDecision.CreateNote("a missing margin causes no outage by itself"),
             Message =
-                $"'{component.Name}' has {Percent(figure.Told.Percent)} availability. '{strictest.EntryPoint.Name}' requires it and needs "
-                + $"{Percent(100 * (1 - strictest.Allowed))} for its SLO of {Percent(strictest.EntryPoint.TargetOf(strictest.Mode)!.Value)}.",
+                $"'{component.Name}' has {FormatPercent(figure.ReportedFigure.Percent)} availability. '{strictest.EntryPoint.Name}' requires it and needs "
+                + $"{FormatPercent(100 * (1 - strictest.Allowed))} for its SLO of {FormatPercent(strictest.EntryPoint.GetSlo(strictest.Mode)!.Value)}.",
             NodeId = component.Id,
             NodeName = component.Name,
-            Modes = [.. needs.Select(n => n.Mode).Distinct().Order()],
-            EntryPoints = [.. needs.Select(n => n.EntryPoint).DistinctBy(e => e.Id)],
-            Chain = [.. strictest.EntryPoint.Evidence.Take(1), .. EvidenceOf(component.Id)],
+            Modes = [.. requirements.Select(n => n.Mode).Distinct().Order()],
+            EntryPoints = [.. requirements.Select(n => n.EntryPoint).DistinctBy(e => e.Id)],
+            Chain = [.. strictest.EntryPoint.Evidence.Take(1), .. GetDeclarationEvidence(component.Id)],
             Confidence = Confidence.Medium,
-            Verdict = Verdict.Possible,
-            Fix = Fixes.MissingNine.ToString(),
-            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("source", figure.Told.Source),
-        }.In(analysis);
+            Verdict = OutageCertainty.Possible,
+            Fix = Fixes.AddFallbackOrRedundancy.ToString(),
+            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("source", figure.ReportedFigure.Source),
+        }.ToFinding(analysis);
     }
 
-    private IEnumerable<Evidence> EvidenceOf(string nodeId) =>
+    private IEnumerable<Evidence> GetDeclarationEvidence(string nodeId) =>
         analysis.Index.IndexOf(nodeId) is >= 0 and var c ? analysis.Index.Components[c].Evidence.Take(1) : [];
 
-    private string NameOf(string nodeId) =>
+    private string GetNodeName(string nodeId) =>
         analysis.Index.IndexOf(nodeId) is >= 0 and var c
             ? analysis.Index.Components[c].Name
             : _target.Domains.FirstOrDefault(d => d.Id == nodeId)?.Name ?? nodeId;
 
-    private static string Percent(double percent) => percent.ToString("0.#####", CultureInfo.InvariantCulture) + "%";
+    private static string FormatPercent(double percent) => percent.ToString("0.#####", CultureInfo.InvariantCulture) + "%";
 }

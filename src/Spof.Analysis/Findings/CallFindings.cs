@@ -14,26 +14,26 @@ internal sealed class CallFindings(TargetAnalysis analysis)
     /// <summary>
     /// The maximum number of ids in the "entryPoints" property. The "entryPointCount" property counts all of them.
     /// </summary>
-    private const int EntryPointsNamed = 20;
+    private const int MaxListedEntryPoints = 20;
 
     private readonly TargetIndex _index = analysis.Index;
 
-    public IEnumerable<Finding> All()
+    public IEnumerable<Finding> FindAll()
     {
-        var entryPoints = analysis.Requests;
-        return new MultipliedRetries(this)
-            .FindingsFrom(entryPoints)
-            .Concat(new LateAnswers(this).FindingsFrom(entryPoints))
-            .Concat(new EndlessCalls(this).FindingsFrom(entryPoints));
+        var entryPoints = analysis.CallAnalyses;
+        return new RetryAmplificationFindings(this)
+            .FindAll(entryPoints)
+            .Concat(new TimeoutConflictFindings(this).FindAll(entryPoints))
+            .Concat(new MissingTimeoutFindings(this).FindAll(entryPoints));
     }
 
-    public string NameOf(int component) => _index.Services.GetName(IdOf(component));
+    public string GetServiceName(int component) => _index.Services.GetName(GetComponentId(component));
 
     /// <summary>Returns the name of the service that receives the requests of an entry point.</summary>
-    public string NameOf(EntryPoint entryPoint) =>
+    public string GetServiceName(EntryPoint entryPoint) =>
         _index.Services.GetImpact([entryPoint.ComponentId]).FirstOrDefault()?.Name ?? entryPoint.Name;
 
-    public string IdOf(int component) => _index.Components[component].Id;
+    public string GetComponentId(int component) => _index.Components[component].Id;
 
     /// <summary>Creates a finding about a call path.</summary>
     /// <param name="ruleId">The id of the rule.</param>
@@ -44,7 +44,7 @@ internal sealed class CallFindings(TargetAnalysis analysis)
     /// <param name="message">The description of the problem.</param>
     /// <param name="fix">The description of the fix.</param>
     /// <param name="hops">The calls on the path, from the outermost to the innermost.</param>
-    public Finding Make(
+    public Finding CreateFinding(
         string ruleId,
         FindingLevel level,
         int component,
@@ -56,51 +56,51 @@ internal sealed class CallFindings(TargetAnalysis analysis)
     )
     {
         var node = _index.Components[component];
-        var confidence = hops.Select(h => Confidences.WeakestHop(h.Dependency.Evidence))
-            .Aggregate(Confidence.VeryHigh, Confidences.Weakest);
+        var confidence = hops.Select(h => ConfidenceCalculator.GetChainConfidence(h.Dependency.Evidence))
+            .Aggregate(Confidence.VeryHigh, ConfidenceCalculator.GetLower);
         var tier = entryPoints.Min(e => e.Tier);
-        var judged = ChooseSeverity(level, tier, confidence);
+        var severity = ChooseSeverity(level, tier, confidence);
         return new FindingDraft
         {
             RuleId = ruleId,
-            Level = judged,
+            Level = severity,
             Message = message,
             NodeId = node.Id,
-            NodeName = NameOf(component),
+            NodeName = GetServiceName(component),
             EntryPoints = entryPoints,
-            Stops = false,
-            Chain = [.. hops.SelectMany(EvidenceOf).Distinct()],
+            AreEntryPointsDown = false,
+            Chain = [.. hops.SelectMany(GetCallEvidence).Distinct()],
             Witness = [_index.Components[hops[0].From].Id, .. hops.Select(h => _index.Components[h.To].Id)],
             Confidence = confidence,
-            Verdict = judged.Level == FindingLevel.Warning ? Verdict.Certain : Verdict.Possible,
+            Verdict = severity.Level == FindingLevel.Warning ? OutageCertainty.Certain : OutageCertainty.Possible,
             Fix = fix,
             Discriminator = discriminator,
             Properties = ImmutableSortedDictionary<string, string>
-                .Empty.Add("entryPoints", string.Join(' ', entryPoints.Take(EntryPointsNamed).Select(e => e.Id)))
+                .Empty.Add("entryPoints", string.Join(' ', entryPoints.Take(MaxListedEntryPoints).Select(e => e.Id)))
                 .Add("entryPointCount", entryPoints.Count.ToString(CultureInfo.InvariantCulture)),
-        }.In(analysis);
+        }.ToFinding(analysis);
     }
 
-    private static JudgedLevel ChooseSeverity(FindingLevel supportedLevel, int tier, Confidence confidence)
+    private static SeverityDecision ChooseSeverity(FindingLevel supportedLevel, int tier, Confidence confidence)
     {
         if (supportedLevel < FindingLevel.Warning)
         {
-            return JudgedLevel.Note("the scanned files do not prove it");
+            return SeverityDecision.CreateNote("the scanned files do not prove it");
         }
 
-        if (tier > Levels.LeastCritical)
+        if (tier > FailureSeverities.MaxCriticalTier)
         {
-            return JudgedLevel.Note($"the most critical entry point has tier {tier}");
+            return SeverityDecision.CreateNote($"the most critical entry point has tier {tier}");
         }
 
         return confidence < Confidence.Medium
-            ? JudgedLevel.Note(Levels.LowConfidence)
-            : JudgedLevel.Warning($"it is proven for an entry point of tier {tier}");
+            ? SeverityDecision.CreateNote(FailureSeverities.LowConfidenceReason)
+            : SeverityDecision.CreateWarning($"it is proven for an entry point of tier {tier}");
     }
 
-    public static string Number(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
+    public static string FormatNumber(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
 
     /// <summary>Returns the evidence for the retry and timeout settings of a call, or for the call if it has none.</summary>
-    public static IEnumerable<Evidence> EvidenceOf(ComponentCall hop) =>
-        hop.Client is { Evidence: { IsEmpty: false } stated } ? stated : hop.Dependency.Evidence.Take(1);
+    public static IEnumerable<Evidence> GetCallEvidence(ComponentCall hop) =>
+        hop.ClientResilience is { Evidence: { IsEmpty: false } stated } ? stated : hop.Dependency.Evidence.Take(1);
 }

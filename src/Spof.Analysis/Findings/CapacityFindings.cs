@@ -6,42 +6,46 @@ namespace Spof.Analysis.Findings;
 /// <summary>
 /// Reports failures that overload the remaining instances (SPOF7010), and overloads that cascade to other components (SPOF7011).
 /// </summary>
-internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain evidence)
+internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBuilder evidence)
 {
     /// <summary>The finding property that describes the overloaded components. It is always appended to the fix text.</summary>
-    public const string Overloads = "overloads";
+    public const string OverloadsProperty = "overloads";
 
-    private const string Survivors = "SPOF7010";
-    private const string Cascading = "SPOF7011";
+    private const string OverloadRuleId = "SPOF7010";
+    private const string CascadingOverloadRuleId = "SPOF7011";
     private readonly DeploymentTarget _target = analysis.Index.Target;
-    private readonly AffectedEntryPoints _affected = new(analysis);
+    private readonly OutageFinder _outages = new(analysis);
 
-    public IEnumerable<Finding> All()
+    public IEnumerable<Finding> FindAll()
     {
-        var told = new HashSet<string>(StringComparer.Ordinal);
+        var reportedComponents = new HashSet<string>(StringComparer.Ordinal);
         foreach (var cascade in analysis.Assessment.Capacity?.Cascades ?? [])
         {
             // Instance failures are listed first, so a domain failure is reported only for overloads that no instance failure
             // causes. The cut sets of a domain already cover the case that it holds too many instances for a declared load.
             var isDomain = cascade.Loss.Class > FailureClass.ThirdParty;
-            var news = cascade
+            var unreportedSteps = cascade
                 .Steps.Where(s =>
-                    !isDomain || (!told.Contains(s.ComponentId) && (cascade.Verdict == Verdict.Possible || !s.From.IsEmpty))
+                    !isDomain
+                    || (
+                        !reportedComponents.Contains(s.ComponentId)
+                        && (cascade.Verdict == OutageCertainty.Possible || !s.From.IsEmpty)
+                    )
                 )
                 .ToArray();
-            if (news.Length > 0 && (cascade.StopsByLoad.Length > 0 || !isDomain))
+            if (unreportedSteps.Length > 0 && (cascade.StopsByLoad.Length > 0 || !isDomain))
             {
-                yield return FromCascade(cascade);
+                yield return CreateFinding(cascade);
             }
 
-            told.UnionWith(isDomain ? [] : cascade.Steps.Select(s => s.ComponentId));
+            reportedComponents.UnionWith(isDomain ? [] : cascade.Steps.Select(s => s.ComponentId));
         }
     }
 
-    private Finding FromCascade(Cascade cascade)
+    private Finding CreateFinding(CascadingFailure cascade)
     {
         var node = cascade.Loss.NodeId;
-        var component = evidence.ComponentOf(node);
+        var component = evidence.FindComponent(node);
         var name = component?.Name
             ?? _target.Domains.FirstOrDefault(d => d.Id == node)?.Name
             ?? node[(node.LastIndexOf('/') + 1)..];
@@ -50,7 +54,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
         ImmutableArray<Evidence> chain =
         [
             .. cascade
-                .Steps.Select(s => evidence.ComponentOf(s.ComponentId)!)
+                .Steps.Select(s => evidence.FindComponent(s.ComponentId)!)
                 .SelectMany(c => c.Capacity!.Evidence.Concat(c.Evidence.Take(1)))
                 .Concat(component?.Evidence.Take(1) ?? [])
                 .Distinct()
@@ -58,13 +62,13 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
         ];
         var confidence =
             entryPoints.Length == 0
-                ? Confidences.WeakestHop(chain)
-                : Confidences.Weakest(
-                    Confidences.WeakestHop(chain),
-                    evidence.ConfidenceOf(
+                ? ConfidenceCalculator.GetChainConfidence(chain)
+                : ConfidenceCalculator.GetLower(
+                    ConfidenceCalculator.GetChainConfidence(chain),
+                    evidence.GetConfidence(
                         cascade.Witness,
                         cascade.Modes[0],
-                        entryPoints.First(e => evidence.ComponentOf(e.ComponentId)?.Id == cascade.Witness[^1]),
+                        entryPoints.First(e => evidence.FindComponent(e.ComponentId)?.Id == cascade.Witness[^1]),
                         []
                     )
                 );
@@ -73,9 +77,16 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
         var hit = cascade.Stops.ToHashSet(StringComparer.Ordinal);
         var level =
             entryPoints.Length == 0
-                ? JudgedLevel.Note("it takes down no entry point")
-                : Levels.OfOverload(cascade.Loss.Class, cascade.Verdict, entryPoints.Min(e => e.Tier), confidence);
-        var (ruleId, fix) = isCascading ? (Cascading, Fixes.CascadingLoad) : (Survivors, Fixes.Overload);
+                ? SeverityDecision.CreateNote("it takes down no entry point")
+                : FailureSeverities.GetOverloadSeverity(
+                    cascade.Loss.Class,
+                    cascade.Verdict,
+                    entryPoints.Min(e => e.Tier),
+                    confidence
+                );
+        var (ruleId, fix) = isCascading
+            ? (CascadingOverloadRuleId, Fixes.PreventCascadingOverload)
+            : (OverloadRuleId, Fixes.AddCapacity);
         return new FindingDraft
         {
             RuleId = ruleId,
@@ -83,11 +94,14 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             Message = DescribeProblem(cascade, component, name),
             NodeId = node,
             NodeName = name,
-            RankedAs = cascade.Loss.Class,
+            RankingClass = cascade.Loss.Class,
             Modes = cascade.Modes,
             EntryPoints = entryPoints,
             DownComponents = entryPoints.Length == 0 ? [] : FindDownComponents(cascade),
-            Hit = [.. Enumerable.Range(0, _target.EntryPoints.Length).Where(e => hit.Contains(_target.EntryPoints[e].Id))],
+            PossiblyDownEntryPoints =
+            [
+                .. Enumerable.Range(0, _target.EntryPoints.Length).Where(e => hit.Contains(_target.EntryPoints[e].Id)),
+            ],
             Chain = chain,
             Witness = cascade.Witness,
             Confidence = confidence,
@@ -96,22 +110,22 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             Discriminator = "capacity",
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "capacity")
-                .Add(Overloads, details)
+                .Add(OverloadsProperty, details)
                 .Add("utilisation", cascade.Steps[0].Utilisation.ToString("0.####", CultureInfo.InvariantCulture)),
-        }.In(analysis);
+        }.ToFinding(analysis);
     }
 
-    private HashSet<string> FindDownComponents(Cascade cascade)
+    private HashSet<string> FindDownComponents(CascadingFailure cascade)
     {
         int[] overloaded = [.. cascade.Steps.Select(step => analysis.Index.IndexOf(step.ComponentId))];
-        return _affected.FindDownComponents(
-            graph => overloaded.Concat(overloaded.Select(c => graph.PrimaryOf[c])),
-            Verdict.Certain,
+        return _outages.FindDownComponents(
+            graph => overloaded.Concat(overloaded.Select(c => graph.PrimaryFunctionByComponent[c])),
+            OutageCertainty.Certain,
             cascade.Modes
         );
     }
 
-    private string DescribeProblem(Cascade cascade, Component? component, string name)
+    private string DescribeProblem(CascadingFailure cascade, Component? component, string name)
     {
         var lost = component switch
         {
@@ -120,18 +134,18 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             _ => $"'{name}'",
         };
         var first = cascade.Steps[0];
-        var overloaded = first.ComponentId == component?.Id ? "the rest" : $"'{evidence.ComponentOf(first.ComponentId)!.Name}'";
-        var verb = cascade.Verdict == Verdict.Certain ? "overloads" : "may overload";
+        var overloaded = first.ComponentId == component?.Id ? "the rest" : $"'{evidence.FindComponent(first.ComponentId)!.Name}'";
+        var verb = cascade.Verdict == OutageCertainty.Certain ? "overloads" : "may overload";
         return $"Losing {lost} {verb} {overloaded} ({FormatLoad(first.Utilisation)}).";
     }
 
-    private string DescribeDetails(Cascade cascade, Component? component)
+    private string DescribeDetails(CascadingFailure cascade, Component? component)
     {
         var steps = cascade.Steps.Select(s =>
-            $"'{evidence.ComponentOf(s.ComponentId)!.Name}' at {FormatLoad(s.Utilisation)} on {Messages.Instances(s.Instances)}"
+            $"'{evidence.FindComponent(s.ComponentId)!.Name}' at {FormatLoad(s.Utilisation)} on {Messages.FormatInstanceCount(s.Instances)}"
         );
-        var details = $"Overloaded, in this order: {Phrases.List(steps)}.";
-        if (cascade.Verdict != Verdict.Certain)
+        var details = $"Overloaded, in this order: {Phrases.FormatList(steps)}.";
+        if (cascade.Verdict != OutageCertainty.Certain)
         {
             return details + " This assumes that the instances run at the target of their autoscaler.";
         }

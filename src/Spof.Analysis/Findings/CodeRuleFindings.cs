@@ -7,12 +7,12 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class CodeRuleFindings
 {
-    private const string ThirdPartyClient = "SPOF3001";
+    private const string ThirdPartyClientRuleId = "SPOF3001";
 
-    public static IEnumerable<Finding> Join(SystemModel system, IReadOnlyList<Finding> systemFindings)
+    public static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings)
     {
         var findings = systemFindings.ToArray();
-        var aboutThirdParty = ThirdPartiesByName(system, findings);
+        var byThirdParty = IndexThirdPartyFindings(system, findings);
         var byLine = Enumerable
             .Range(0, findings.Length)
             .SelectMany(
@@ -20,33 +20,33 @@ internal static class CodeRuleFindings
                 (i, e) => (At: e.At with { Column = 1 }, Finding: i)
             )
             .ToLookup(x => x.At, x => x.Finding);
-        var alone = new List<CodeFinding>();
+        var unmerged = new List<CodeFinding>();
         foreach (var code in system.CodeFindings)
         {
-            var isJudged = false;
+            var isMergedIntoAnalyzedTarget = false;
             foreach (var i in FindMatchingFindings(code))
             {
                 findings[i] = findings[i] with
                 {
                     Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)],
                 };
-                isJudged |= findings[i].TargetRole == TargetRole.Judged;
+                isMergedIntoAnalyzedTarget |= findings[i].TargetRole == TargetRole.Judged;
             }
 
             // The quality gate ignores development targets, so merging only into such a target would hide the code finding.
-            if (!isJudged)
+            if (!isMergedIntoAnalyzedTarget)
             {
-                alone.Add(code);
+                unmerged.Add(code);
             }
         }
 
-        return findings.Concat(PassOn(alone, new CodeLevels(system)));
+        return findings.Concat(CreateStandaloneFindings(unmerged, new CodeFindingSeverities(system)));
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
-            if (code.RuleId == ThirdPartyClient)
+            if (code.RuleId == ThirdPartyClientRuleId)
             {
-                return NamesIn(code).SelectMany(name => aboutThirdParty[name]).Distinct();
+                return GetThirdPartyIds(code).SelectMany(name => byThirdParty[name]).Distinct();
             }
 
             return code.Stated is null && code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is { } first
@@ -58,14 +58,16 @@ internal static class CodeRuleFindings
     private static bool ReportsSameProblem(Finding system, CodeFinding code) =>
         code.RuleId switch
         {
-            var id when id.StartsWith("SPOF40", StringComparison.Ordinal) => system.Properties.ContainsKey(StateFindings.Held),
-            "SPOF2008" => system is { RuleId: "SPOF7001", Verdict: Verdict.Certain, Modes: [Mode.Start] },
-            "SPOF5003" => system.RuleId == WeaknessFindings.Probe,
-            _ => code.Properties.ContainsKey("destination") && system.Properties.ContainsKey(LossFindings.Cause),
+            var id when id.StartsWith("SPOF40", StringComparison.Ordinal) => system.Properties.ContainsKey(
+                InMemoryStateFindings.HeldStateProperty
+            ),
+            "SPOF2008" => system is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
+            "SPOF5003" => system.RuleId == HealthCheckFindings.ProbeRuleId,
+            _ => code.Properties.ContainsKey("destination") && system.Properties.ContainsKey(SingleFailureFindings.CauseProperty),
         };
 
     /// <summary>Maps each id and alias of a third party to the indexes of the findings about its failure.</summary>
-    private static ILookup<string, int> ThirdPartiesByName(SystemModel system, Finding[] findings)
+    private static ILookup<string, int> IndexThirdPartyFindings(SystemModel system, Finding[] findings)
     {
         var aliases = system
             .Targets.SelectMany(t =>
@@ -84,10 +86,10 @@ internal static class CodeRuleFindings
             .ToLookup(x => x.Name, x => x.Finding, StringComparer.Ordinal);
     }
 
-    private static IEnumerable<string> NamesIn(CodeFinding code) =>
+    private static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
         code.Properties.TryGetValue("host", out var host) ? [code.NodeId, "host:" + host] : [code.NodeId];
 
-    private static IEnumerable<Finding> PassOn(List<CodeFinding> findings, CodeLevels levels)
+    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingSeverities levels)
     {
         var groups = findings
             .GroupBy(f => (f.RuleId, f.NodeId, f.ProjectId))
@@ -97,15 +99,15 @@ internal static class CodeRuleFindings
             var number = 0;
             foreach (var finding in group)
             {
-                yield return FromCodeRule(finding, levels.LevelOf(finding), ++number);
+                yield return CreateFinding(finding, levels.GetSeverity(finding), ++number);
             }
         }
     }
 
     // The ordinal distinguishes findings of the same rule for the same node. Unlike a path, it survives moving the file.
-    private static Finding FromCodeRule(CodeFinding code, JudgedLevel level, int number)
+    private static Finding CreateFinding(CodeFinding code, SeverityDecision level, int ordinal)
     {
-        var confidence = Confidences.WeakestHop(code.Evidence);
+        var confidence = ConfidenceCalculator.GetChainConfidence(code.Evidence);
         var nodeName = code.Properties.TryGetValue("clientName", out var name)
             ? name
             : code.NodeId[(code.NodeId.LastIndexOfAny(['/', ':']) + 1)..];
@@ -119,14 +121,14 @@ internal static class CodeRuleFindings
             NodeName = nodeName,
             Chain = code.Evidence,
             Confidence = confidence,
-            Verdict = Verdict.Certain,
+            Verdict = OutageCertainty.Certain,
             Fix = code.Fix,
-            Fingerprint = Fingerprints.FingerprintOf(
+            Fingerprint = Fingerprints.Compute(
                 code.RuleId,
                 code.NodeId,
-                number == 1 ? code.ProjectId : $"{code.ProjectId}#{number}"
+                ordinal == 1 ? code.ProjectId : $"{code.ProjectId}#{ordinal}"
             ),
-            Rank = Ranks.OfCode(level.Level, confidence),
+            Rank = FindingRanks.RankCodeFinding(level.Level, confidence),
             Properties = code.Properties.SetItem("project", code.ProjectId),
             Stated = code.Stated,
         };

@@ -11,60 +11,60 @@ internal sealed class ColdStartFindings
     private const string RuleId = "SPOF7050";
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
-    private readonly ILookup<int, Dependency> _needs;
-    private readonly AffectedEntryPoints _affected;
+    private readonly ILookup<int, Dependency> _startupDependencies;
+    private readonly OutageFinder _outages;
 
     public ColdStartFindings(TargetAnalysis analysis)
     {
         _analysis = analysis;
         _target = analysis.Index.Target;
-        _needs = _target
-            .Dependencies.Where(d => d.Strength == Strength.Hard && (d.Phase & Phase.Startup) != 0)
+        _startupDependencies = _target
+            .Dependencies.Where(d => d.Strength == DependencyStrength.Hard && (d.Phase & UsagePhases.Startup) != 0)
             .ToLookup(d => analysis.Index.IndexOf(d.From));
-        _affected = new AffectedEntryPoints(analysis);
+        _outages = new OutageFinder(analysis);
     }
 
-    public IEnumerable<Finding> All()
+    public IEnumerable<Finding> FindAll()
     {
-        var stuck = Stuck();
-        var told = new HashSet<int>();
-        foreach (var component in stuck.Order())
+        var blocked = FindBlockedComponents();
+        var reported = new HashSet<int>();
+        foreach (var component in blocked.Order())
         {
             // Keep only mutually reachable components, which excludes those that merely wait for the cycle.
-            var cycle = Reached(component, stuck);
-            cycle.RemoveWhere(other => !Reached(other, stuck).Contains(component));
-            if (cycle.Contains(component) && !told.Overlaps(cycle))
+            var cycle = FindReachableComponents(component, blocked);
+            cycle.RemoveWhere(other => !FindReachableComponents(other, blocked).Contains(component));
+            if (cycle.Contains(component) && !reported.Overlaps(cycle))
             {
-                told.UnionWith(cycle);
-                yield return FromCycle([.. cycle.Order()]);
+                reported.UnionWith(cycle);
+                yield return CreateFinding([.. cycle.Order()]);
             }
         }
     }
 
     /// <summary>Returns the components that remain after repeatedly removing those whose dependencies can start.</summary>
-    private HashSet<int> Stuck()
+    private HashSet<int> FindBlockedComponents()
     {
-        var stuck = _needs.Select(w => w.Key).Where(c => c >= 0).ToHashSet();
+        var blocked = _startupDependencies.Select(w => w.Key).Where(c => c >= 0).ToHashSet();
         while (
-            stuck.RemoveWhere(c =>
-                _needs[c].All(d => d.Targets.Count(t => !stuck.Contains(_analysis.Index.IndexOf(t))) >= d.Needed)
+            blocked.RemoveWhere(c =>
+                _startupDependencies[c].All(d => d.Targets.Count(t => !blocked.Contains(_analysis.Index.IndexOf(t))) >= d.Needed)
             ) > 0
         ) { }
 
-        return stuck;
+        return blocked;
     }
 
-    private HashSet<int> Reached(int start, HashSet<int> stuck)
+    private HashSet<int> FindReachableComponents(int start, HashSet<int> blocked)
     {
         var reached = new HashSet<int>();
-        var open = new Stack<int>([start]);
-        while (open.TryPop(out var component))
+        var pending = new Stack<int>([start]);
+        while (pending.TryPop(out var component))
         {
-            foreach (var target in _needs[component].SelectMany(d => d.Targets).Select(_analysis.Index.IndexOf))
+            foreach (var target in _startupDependencies[component].SelectMany(d => d.Targets).Select(_analysis.Index.IndexOf))
             {
-                if (stuck.Contains(target) && reached.Add(target))
+                if (blocked.Contains(target) && reached.Add(target))
                 {
-                    open.Push(target);
+                    pending.Push(target);
                 }
             }
         }
@@ -72,52 +72,56 @@ internal sealed class ColdStartFindings
         return reached;
     }
 
-    private Finding FromCycle(int[] cycle)
+    private Finding CreateFinding(int[] cycle)
     {
         var components = cycle.Select(c => _analysis.Index.Components[c]).ToArray();
         EntryPoint[] stopped =
         [
-            .. _affected.WhereDown(cycle, Verdict.Certain, Mode.Start).EntryPoints.Select(e => _target.EntryPoints[e]),
+            .. _outages
+                .FindDownEntryPoints(cycle, OutageCertainty.Certain, OperationMode.Start)
+                .EntryPoints.Select(e => _target.EntryPoints[e]),
         ];
         ImmutableArray<Evidence> chain =
         [
             .. cycle
-                .SelectMany(c => _needs[c])
+                .SelectMany(c => _startupDependencies[c])
                 .Where(d => d.Targets.Any(t => cycle.Contains(_analysis.Index.IndexOf(t))))
                 .SelectMany(d => d.Evidence)
                 .Distinct()
                 .OrderBy(e => e.Layer),
         ];
-        var confidence = Confidences.WeakestHop(chain);
+        var confidence = ConfidenceCalculator.GetChainConfidence(chain);
         var level = ChooseSeverity(stopped, confidence);
         return new FindingDraft
         {
             RuleId = RuleId,
             Level = level,
             Message =
-                $"{Messages.Names([.. components.Select(c => $"'{c.Name}'")])} require each other at startup. After a full shutdown, none of them can start.",
+                $"{Messages.FormatNames([.. components.Select(c => $"'{c.Name}'")])} require each other at startup. After a full shutdown, none of them can start.",
             NodeId = string.Join('+', components.Select(c => c.Id)),
             NodeName = string.Join(" and ", components.Select(c => c.Name)),
-            Modes = [Mode.Start],
+            Modes = [OperationMode.Start],
             Nodes = [.. components.Select(c => c.Id)],
             EntryPoints = stopped,
-            Hit = _affected.WhereDown(cycle, Verdict.Possible, Mode.Start).EntryPoints,
+            PossiblyDownEntryPoints = _outages
+                .FindDownEntryPoints(cycle, OutageCertainty.Possible, OperationMode.Start)
+                .EntryPoints,
             Chain = chain,
             Witness = [components[0].Id],
             Confidence = confidence,
-            Fix = Fixes.ColdStart.ToString(),
-        }.In(_analysis);
+            Fix = Fixes.BreakStartupCycle.ToString(),
+        }.ToFinding(_analysis);
     }
 
-    private static JudgedLevel ChooseSeverity(EntryPoint[] blockedEntryPoints, Confidence confidence)
+    private static SeverityDecision ChooseSeverity(EntryPoint[] blockedEntryPoints, Confidence confidence)
     {
         if (confidence < Confidence.Medium)
         {
-            return JudgedLevel.Note(Levels.LowConfidence);
+            return SeverityDecision.CreateNote(FailureSeverities.LowConfidenceReason);
         }
 
-        return blockedEntryPoints.Any(e => e.Tier <= Levels.LeastCritical)
-            ? JudgedLevel.Warning("it blocks the startup of an entry point of tier 0 or 1")
-            : JudgedLevel.Note("it blocks the startup of no entry point of tier 0 or 1");
+        return blockedEntryPoints.Any(e => e.Tier <= FailureSeverities.MaxCriticalTier)
+            ? SeverityDecision.CreateWarning("it blocks the startup of an entry point of tier 0 or 1")
+            : SeverityDecision.CreateNote("it blocks the startup of no entry point of tier 0 or 1");
     }
 }

@@ -6,18 +6,18 @@ namespace Spof.Analysis.Findings;
 /// Chooses the message and the fix for the failure of one instance or third party (SPOF7001), or of a primary that needs a manual
 /// failover (SPOF7006).
 /// </summary>
-internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain evidence, ProcessState state)
+internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChainBuilder evidence, InProcessStateFinder state)
 {
     private const string SinglePointOfFailureRuleId = "SPOF7001";
     private const string ManualFailoverRuleId = "SPOF7006";
 
-    private readonly RedundancyFixes _redundancyFixes = new(index, state);
+    private readonly RedundancyFixBuilder _redundancyFixes = new(index, state);
     private readonly ClusterMembers _clusterMembers = new(index);
-    private readonly Lazy<Needs> _hardDependencies = new(() => new Needs(index));
+    private readonly Lazy<HardDependencyAnalysis> _hardDependencies = new(() => new HardDependencyAnalysis(index));
 
-    public SingleFailureDescription Describe(FailureClass failureClass, string componentId, Impacts impacts)
+    public SingleFailureDescription Describe(FailureClass failureClass, string componentId, FailureImpacts impacts)
     {
-        var component = evidence.ComponentOf(componentId)!;
+        var component = evidence.FindComponent(componentId)!;
         var componentIndex = index.IndexOf(componentId);
         var onlyPrimaryFails = impacts.All.All(impact => impact.Cut.Events[0].Role is not null);
         var needsManualFailover = onlyPrimaryFails && component.Failover.Kind == FailoverKind.Manual;
@@ -37,17 +37,19 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         };
 
         IEnumerable<int> GetFailedFunctions(FunctionGraph graph) =>
-            onlyPrimaryFails ? [graph.PrimaryOf[componentIndex]] : [componentIndex, graph.PrimaryOf[componentIndex]];
+            onlyPrimaryFails
+                ? [graph.PrimaryFunctionByComponent[componentIndex]]
+                : [componentIndex, graph.PrimaryFunctionByComponent[componentIndex]];
     }
 
     /// <summary>
     /// Returns the setting that causes the outage; null unless a setting causes every impact outside of startup.
     /// </summary>
-    private Weakness? FindCausingWeakness(Impacts impacts)
+    private Weakness? FindCausingWeakness(FailureImpacts impacts)
     {
         var causes = impacts
-            .Own.Where(impact => impact.Mode != Mode.Start)
-            .Select(impact => evidence.CauseOf(impact.Cut.Witness, impact.Mode));
+            .MainImpacts.Where(impact => impact.Mode != OperationMode.Start)
+            .Select(impact => evidence.FindCausingWeakness(impact.Cut.Witness, impact.Mode));
         return causes.Contains(null) ? null : causes.FirstOrDefault();
     }
 
@@ -60,19 +62,19 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         var properties = SingleFailureDescription.CreateComponentProperties(component);
         if (cause is not null)
         {
-            properties = properties.Add(LossFindings.Cause, cause.Kind.ToString());
+            properties = properties.Add(SingleFailureFindings.CauseProperty, cause.Kind.ToString());
         }
 
         if (onlyPrimaryFails)
         {
-            return properties.Add(LossFindings.OnlyPrimary, "true");
+            return properties.Add(SingleFailureFindings.OnlyPrimaryProperty, "true");
         }
 
         var requiresAllInstances = component is { Instances.Min: > 1, Kind: not ComponentKind.ThirdParty };
-        return requiresAllInstances ? properties.Add(LossFindings.OneOfSeveral, "true") : properties;
+        return requiresAllInstances ? properties.Add(SingleFailureFindings.AllInstancesRequiredProperty, "true") : properties;
     }
 
-    private static string DescribeProblem(Component component, Impacts impacts, bool onlyPrimaryFails)
+    private static string DescribeProblem(Component component, FailureImpacts impacts, bool onlyPrimaryFails)
     {
         var name = $"'{component.Name}'";
         if (onlyPrimaryFails)
@@ -80,7 +82,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             return DescribeFailoverProblem(component, name);
         }
 
-        var isUncertain = impacts.Verdict == Verdict.Possible;
+        var isUncertain = impacts.Verdict == OutageCertainty.Possible;
         return component switch
         {
             { Kind: ComponentKind.ThirdParty } when isUncertain =>
@@ -93,7 +95,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             { Instances.Min: > 1 and var count } => $"{name} requires all of its {count} instances.",
             _ when isUncertain => $"{name} runs 1 instance, and it is unknown whether callers require it.",
             { Instances.Max: not 1 } => $"{name} can scale down to 1 instance.",
-            { Repair: SelfRepair.None } => $"{name} runs 1 instance and has no restart policy.",
+            { Repair: SelfHealingPolicy.None } => $"{name} runs 1 instance and has no restart policy.",
             _ => $"{name} runs 1 instance.",
         };
     }
@@ -110,59 +112,59 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     }
 
     /// <summary>Returns the most specific fix that applies.</summary>
-    private Remedy ChooseFix(Component component, Impacts impacts, bool onlyPrimaryFails)
+    private Remedy ChooseFix(Component component, FailureImpacts impacts, bool onlyPrimaryFails)
     {
-        if (_clusterMembers.ClusterOf(component) is { } cluster)
+        if (_clusterMembers.FindCluster(component) is { } cluster)
         {
             return Fixes.GetClusterFix(component, cluster);
         }
 
-        if (impacts.Modes is [Mode.Start])
+        if (impacts.Modes is [OperationMode.Start])
         {
             return Fixes.GetStartupFix(index.Target, component.Id);
         }
 
         return component switch
         {
-            { Replication: ReplicationStyle.Independent } => Fixes.Replication,
-            { InstanceFix: not null } => _redundancyFixes.Describe(component),
-            _ when onlyPrimaryFails => Fixes.AutomaticFailover,
-            { Kind: ComponentKind.ThirdParty, StoreBehind: null } => Fixes.Fallback,
-            { Kind: ComponentKind.ThirdParty } => Fixes.ManagedStandby,
-            { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } => Fixes.UnknownReplication,
-            { Instances.Min: > 1 } => Fixes.EveryInstanceNeeded,
-            { Instances.IsUnknown: true } => _redundancyFixes.AddSteps(component, Fixes.UnknownInstances),
+            { Replication: ReplicationStyle.Independent } => Fixes.UseReplicatingService,
+            { InstanceFix: not null } => _redundancyFixes.CreateFix(component),
+            _ when onlyPrimaryFails => Fixes.EnableAutomaticFailover,
+            { Kind: ComponentKind.ThirdParty, StoreBehind: null } => Fixes.AddFallback,
+            { Kind: ComponentKind.ThirdParty } => Fixes.EnableManagedStandby,
+            { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } => Fixes.ConfigureReplication,
+            { Instances.Min: > 1 } => Fixes.ReplicateShards,
+            { Instances.IsUnknown: true } => _redundancyFixes.AddSteps(component, Fixes.DeclareReplicaCount),
             _ => ChooseSingleInstanceFix(component),
         };
     }
 
     private Remedy ChooseSingleInstanceFix(Component component)
     {
-        if (LossFindings.IsForeignService(component))
+        if (SingleFailureFindings.IsExternallyHostedService(component))
         {
-            return Fixes.Fallback;
+            return Fixes.AddFallback;
         }
 
-        if (!_hardDependencies.Value.AreShown(index.IndexOf(component.Id)))
+        if (!_hardDependencies.Value.IsConfirmedDependency(index.IndexOf(component.Id)))
         {
             return CreateUnconfirmedDependencyFix(component);
         }
 
-        var isDisposableCache = component.Kind == ComponentKind.Cache && !_redundancyFixes.IsOnlyCopy(component);
-        return isDisposableCache ? Fixes.CacheFallback : _redundancyFixes.Describe(component);
+        var isDisposableCache = component.Kind == ComponentKind.Cache && !_redundancyFixes.HoldsOnlyCopy(component);
+        return isDisposableCache ? Fixes.TreatCacheErrorAsMiss : _redundancyFixes.CreateFix(component);
     }
 
     private Remedy CreateUnconfirmedDependencyFix(Component component)
     {
-        var fix = Phrases.Uncapitalize(_redundancyFixes.Describe(component).ToString());
-        return Fixes.UnconfirmedDependency with { Caution = $"{Fixes.UnconfirmedDependency.Caution} If they require it, {fix}" };
+        var fix = Phrases.Uncapitalize(_redundancyFixes.CreateFix(component).ToString());
+        return Fixes.ConfirmDependency with { Caution = $"{Fixes.ConfirmDependency.Caution} If they require it, {fix}" };
     }
 
     /// <summary>
     /// Returns the reason why a second instance is rarely worthwhile, or null. Always returns null if an affected entry point is
     /// critical or has an SLO.
     /// </summary>
-    private string? GetDowngradeReason(Component failed, Impacts impacts)
+    private string? GetDowngradeReason(Component failed, FailureImpacts impacts)
     {
         var affected = impacts.All.Select(impact => index.Target.EntryPoints[impact.EntryPoint]).Distinct().ToList();
         if (affected.Exists(IsCriticalOrHasSlo))
@@ -184,14 +186,15 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     }
 
     private static bool IsCriticalOrHasSlo(EntryPoint entryPoint) =>
-        entryPoint.Tier <= Levels.LeastCritical
-        || (entryPoint.TargetOf(Mode.Read) ?? entryPoint.TargetOf(Mode.Write)) is not null;
+        entryPoint.Tier <= FailureSeverities.MaxCriticalTier
+        || (entryPoint.GetSlo(OperationMode.Read) ?? entryPoint.GetSlo(OperationMode.Write)) is not null;
 
     private static bool IsRestartedAutomatically(Component component) =>
-        component.Repair is SelfRepair.OnExit or SelfRepair.OnExitOrUnhealthy || component.Cloud is { IsMachine: false };
+        component.Repair is SelfHealingPolicy.OnExit or SelfHealingPolicy.OnExitOrUnhealthy
+        || component.Cloud is { IsVirtualMachine: false };
 
     /// <summary>Returns true if the entry point runs in the component and its input waits in a queue during an outage.</summary>
     private bool IsQueueConsumerIn(EntryPoint entryPoint, Component component) =>
         entryPoint.WaitsIn is not null
-        && (evidence.ComponentOf(entryPoint.ComponentId)!.PartOf ?? entryPoint.ComponentId) == component.Id;
+        && (evidence.FindComponent(entryPoint.ComponentId)!.PartOf ?? entryPoint.ComponentId) == component.Id;
 }

@@ -7,25 +7,27 @@ namespace Spof.Analysis.Findings;
 /// <summary>
 /// Chooses the message, the fix and the evidence for the failure of a host (SPOF7003), a zone (SPOF7004) or a region (SPOF7005).
 /// </summary>
-internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceChain evidence)
+internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceChainBuilder evidence)
 {
     private readonly TargetIndex _index = analysis.Index;
 
     /// <summary>The dependencies that may be required after startup, by the index of the dependent component.</summary>
     private readonly ILookup<int, Dependency> _runtimeDependencies = analysis
-        .Index.Target.Dependencies.Where(d => d.Strength != Strength.Soft && d.Phase != Phase.Startup)
+        .Index.Target.Dependencies.Where(d => d.Strength != DependencyStrength.Soft && d.Phase != UsagePhases.Startup)
         .ToLookup(d => analysis.Index.IndexOf(d.From));
 
     /// <summary>Describes the failure of a domain that the inputs identify by name.</summary>
-    public SingleFailureDescription DescribeNamedDomain(FailureClass failureClass, string domainId, Impacts impacts)
+    public SingleFailureDescription DescribeNamedDomain(FailureClass failureClass, string domainId, FailureImpacts impacts)
     {
         var domain = _index.Target.Domains.FirstOrDefault(d => d.Id == domainId);
         var name = domain?.Name ?? domainId[(domainId.LastIndexOf('/') + 1)..];
 
         // A witness starts at the component in the domain whose failure takes down the entry point.
-        string[] causeIds = [.. impacts.Told.Select(impact => impact.Cut.Witness[0]).Distinct()];
-        var causeNames = causeIds.Select(id => $"'{evidence.ComponentOf(id)!.Name}'").ToArray();
-        var subject = causeNames is [var first, var second] ? $"{first} and {second}" : Phrases.List(causeNames, most: 1);
+        string[] causeIds = [.. impacts.ReportedImpacts.Select(impact => impact.Cut.Witness[0]).Distinct()];
+        var causeNames = causeIds.Select(id => $"'{evidence.FindComponent(id)!.Name}'").ToArray();
+        var subject = causeNames is [var first, var second]
+            ? $"{first} and {second}"
+            : Phrases.FormatList(causeNames, maxShown: 1);
         var verb = causeNames.Length == 1 ? "depends" : "depend";
         return new SingleFailureDescription
         {
@@ -36,9 +38,9 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
             Impacts = impacts,
             Fix = ChooseFix(failureClass, causeIds),
             Message = $"{subject} {verb} on {FormatFailureClass(failureClass)} '{name}'.",
-            GetFailedFunctions = LostNodes.FromNodes(_index, [new LostNode(domainId)]).DownIn,
+            GetFailedFunctions = FailedNodeSet.FromNodes(_index, [new FailedNode(domainId)]).GetFailedFunctions,
             GetPlacementEvidence = impact => GetPlacementEvidence(impact.Cut.Witness[0], failureClass),
-            EvidenceOverride = CollectDomainEvidence(domainId, causeIds, impacts.Stopped),
+            EvidenceOverride = CollectDomainEvidence(domainId, causeIds, impacts.DownEntryPointIndexes),
         };
     }
 
@@ -51,14 +53,14 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
     public SingleFailureDescription DescribeUnnamedDomain(
         ImmutableArray<FailureClass> failureClasses,
         string componentId,
-        Impacts impacts
+        FailureImpacts impacts
     )
     {
-        var component = evidence.ComponentOf(componentId)!;
+        var component = evidence.FindComponent(componentId)!;
         var componentIndex = _index.IndexOf(componentId);
         var smallest = failureClasses[0];
-        var isCertain = impacts.Verdict == Verdict.Certain;
-        var placement = component.Placements.First(p => p.Kind == EventTable.KindOf(smallest) && p.Shares.IsEmpty);
+        var isCertain = impacts.Verdict == OutageCertainty.Certain;
+        var placement = component.Placements.First(p => p.Kind == FailureEventTable.GetDomainKind(smallest) && p.Shares.IsEmpty);
         var word = string.Join(" or ", failureClasses.Select(FormatFailureClass));
         var message = (isCertain, component.Cloud) switch
         {
@@ -68,7 +70,9 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
             _ => $"No rule keeps the instances of '{component.Name}' from sharing a {word}.",
         };
         var isBoundToHost =
-            isCertain && smallest == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None;
+            isCertain
+            && smallest == FailureClass.Host
+            && component.Relocation is RelocationPolicy.WithVolume or RelocationPolicy.None;
         return new SingleFailureDescription
         {
             RuleId = GetRuleId(smallest),
@@ -76,7 +80,7 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
             NodeId = componentId,
             NodeName = component.Name,
             Impacts = impacts,
-            Fix = isBoundToHost ? Fixes.VolumeOfOneHost : ChooseFix(smallest, componentId),
+            Fix = isBoundToHost ? Fixes.MoveDataOffVolume : ChooseFix(smallest, componentId),
             Message = message,
             GetFailedFunctions = GetFailedFunctions,
             GetPlacementEvidence = _ => placement.Evidence,
@@ -84,23 +88,25 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
         };
 
         IEnumerable<int> GetFailedFunctions(FunctionGraph graph) =>
-            impacts.Modes is [Mode.Write] ? [graph.PrimaryOf[componentIndex]] : [componentIndex, graph.PrimaryOf[componentIndex]];
+            impacts.Modes is [OperationMode.Write]
+                ? [graph.PrimaryFunctionByComponent[componentIndex]]
+                : [componentIndex, graph.PrimaryFunctionByComponent[componentIndex]];
     }
 
     /// <summary>Returns the cloud-specific zone fixes if every component has one, and the general fix otherwise.</summary>
     private Remedy ChooseFix(FailureClass failureClass, params string[] componentIds)
     {
-        var zoneFixes = componentIds.Select(id => evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList();
+        var zoneFixes = componentIds.Select(id => evidence.FindComponent(id)!.Cloud?.ZoneFix).Distinct().ToList();
         return failureClass == FailureClass.Zone && !zoneFixes.Contains(null)
             ? new(string.Join(' ', zoneFixes))
-            : Fixes.GetDomainFix(failureClass, _index.Target.RunsAs);
+            : Fixes.GetDomainFix(failureClass, _index.Target.EffectivePlatform);
     }
 
     /// <summary>Returns the evidence of the component's widest named placement that is no wider than the failed domain.</summary>
     private ImmutableArray<Evidence> GetPlacementEvidence(string componentId, FailureClass failureClass)
     {
-        var kind = EventTable.KindOf(failureClass);
-        var placements = evidence.ComponentOf(componentId)!.Placements.Where(p => !p.Shares.IsEmpty && p.Kind <= kind);
+        var kind = FailureEventTable.GetDomainKind(failureClass);
+        var placements = evidence.FindComponent(componentId)!.Placements.Where(p => !p.Shares.IsEmpty && p.Kind <= kind);
         return placements.MaxBy(p => p.Kind)?.Evidence ?? [];
     }
 
@@ -118,7 +124,7 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
         var placementsInDomain = causeIds
             .Concat(otherIds)
             .Distinct()
-            .SelectMany(id => evidence.ComponentOf(id)!.Placements)
+            .SelectMany(id => evidence.FindComponent(id)!.Placements)
             .Where(placement => placement.Shares.Any(share => share.DomainId == domainId));
         return [.. placementsInDomain.SelectMany(placement => placement.Evidence).Distinct()];
     }
@@ -126,11 +132,11 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
     /// <summary>Returns the ids of the components that fail directly with the domain, even in the best case.</summary>
     private HashSet<string> FindComponentsFailingWith(string domainId)
     {
-        var graph = analysis.Solutions[Mode.Write].Favourable.Graph;
-        return LostNodes
-            .FromNodes(_index, [new LostNode(domainId)])
-            .DownIn(graph)
-            .Select(function => _index.Components[graph.ComponentOf[function]].Id)
+        var graph = analysis.Solutions[OperationMode.Write].Optimistic.Graph;
+        return FailedNodeSet
+            .FromNodes(_index, [new FailedNode(domainId)])
+            .GetFailedFunctions(graph)
+            .Select(function => _index.Components[graph.ComponentByFunction[function]].Id)
             .ToHashSet(StringComparer.Ordinal);
     }
 

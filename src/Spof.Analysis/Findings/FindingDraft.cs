@@ -9,14 +9,14 @@ namespace Spof.Analysis.Findings;
 internal sealed record FindingDraft
 {
     /// <summary>The maximum length of the lists of surviving and unknown entry points, which could dominate the report.</summary>
-    private const int SurvivorsNamed = 20;
+    private const int MaxListedEntryPoints = 20;
 
     /// <summary>The tier that is used for ranking when no entry point is affected.</summary>
-    private const int LeastTier = 3;
+    private const int LeastCriticalTier = 3;
 
     public required string RuleId { get; init; }
 
-    public required JudgedLevel Level { get; init; }
+    public required SeverityDecision Level { get; init; }
 
     public required string NodeId { get; init; }
 
@@ -29,14 +29,14 @@ internal sealed record FindingDraft
 
     public required Confidence Confidence { get; init; }
 
-    public Verdict Verdict { get; init; } = Verdict.Certain;
+    public OutageCertainty Verdict { get; init; } = OutageCertainty.Certain;
 
     public FailureClass? Class { get; init; }
 
     /// <summary>The failure class to use for ranking when the finding is not about the failure itself.</summary>
-    public FailureClass? RankedAs { get; init; }
+    public FailureClass? RankingClass { get; init; }
 
-    public ImmutableArray<Mode> Modes { get; init; } = [];
+    public ImmutableArray<OperationMode> Modes { get; init; } = [];
 
     public ImmutableArray<string> Nodes { get; init; } = [];
 
@@ -47,60 +47,65 @@ internal sealed record FindingDraft
     public IEnumerable<string> DownComponents { get; init; } = [];
 
     /// <summary>True if <see cref="EntryPoints"/> are down; false if they are affected but stay up.</summary>
-    public bool Stops { get; init; } = true;
+    public bool AreEntryPointsDown { get; init; } = true;
 
     /// <summary>
     /// The indexes of the entry points that are or may be down, in ascending order; null if they were not computed. The other
     /// entry points stay up, unless they make an unresolved call.
     /// </summary>
-    public IReadOnlyList<int>? Hit { get; init; }
+    public IReadOnlyList<int>? PossiblyDownEntryPoints { get; init; }
 
     public ImmutableArray<Evidence> Chain { get; init; } = [];
 
     public ImmutableArray<string> Witness { get; init; } = [];
 
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 
     /// <summary>Distinguishes findings of the same rule for the same node when their failure class does not.</summary>
     public string? Discriminator { get; init; }
 
     public ImmutableSortedDictionary<string, string> Properties { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    public Finding In(TargetAnalysis analysis)
+    public Finding ToFinding(TargetAnalysis analysis)
     {
         var target = analysis.Index.Target;
-        var finding = In(target, analysis.Index.Services);
-        if (Hit is null)
+        var finding = ToFinding(target, analysis.Index.Services);
+        if (PossiblyDownEntryPoints is null)
         {
             return finding;
         }
 
-        var hit = Hit.Select(e => target.EntryPoints[e]).ToDictionary(e => e.Id, StringComparer.Ordinal);
-        OpenCalls[] open =
+        var hit = PossiblyDownEntryPoints.Select(e => target.EntryPoints[e]).ToDictionary(e => e.Id, StringComparer.Ordinal);
+        UnresolvedCallList[] unresolved =
         [
-            .. analysis.Open.After(Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()]).Where(o => !hit.ContainsKey(o.EntryPointId)),
+            .. analysis
+                .UnresolvedCallSimulator.FindUnknownEntryPoints(Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()])
+                .Where(o => !hit.ContainsKey(o.EntryPointId)),
         ];
         EntryPoint[] possible = [.. hit.Values.ExceptBy(EntryPoints.Select(e => e.Id), e => e.Id)];
-        return open.Length + possible.Length == 0
+        return unresolved.Length + possible.Length == 0
             ? finding
             : finding with
             {
-                Survives = FirstOthers(target.EntryPoints, Hit, open),
-                SurvivesCount = finding.SurvivesCount - open.Length,
-                NotKnown = [.. possible.Select(e => e.Id).Concat(open.Select(o => o.EntryPointId)).Take(SurvivorsNamed)],
+                Survives = GetFirstSurvivors(target.EntryPoints, PossiblyDownEntryPoints, unresolved),
+                SurvivesCount = finding.SurvivesCount - unresolved.Length,
+                NotKnown =
+                [
+                    .. possible.Select(e => e.Id).Concat(unresolved.Select(o => o.EntryPointId)).Take(MaxListedEntryPoints),
+                ],
             };
     }
 
-    private Finding In(DeploymentTarget target, ServiceMap services)
+    private Finding ToFinding(DeploymentTarget target, ServiceMap services)
     {
         var impact = services.GetImpact(EntryPoints.Select(e => e.ComponentId).Concat(DownComponents));
-        return CreateFinding(target, impact, services.GetShare(impact));
+        return CreateFinding(target, impact, services.GetAffectedShare(impact));
     }
 
     private Finding CreateFinding(DeploymentTarget target, ImmutableArray<ServiceImpact> impact, double share)
     {
-        ImmutableArray<string> downEntryPoints = Stops ? [.. EntryPoints.Select(e => e.Id)] : [];
-        var survivors = Hit is null ? [] : FirstOthers(target.EntryPoints, Hit, []);
+        ImmutableArray<string> downEntryPoints = AreEntryPointsDown ? [.. EntryPoints.Select(e => e.Id)] : [];
+        var survivors = PossiblyDownEntryPoints is null ? [] : GetFirstSurvivors(target.EntryPoints, PossiblyDownEntryPoints, []);
         return new()
         {
             RuleId = RuleId,
@@ -117,23 +122,19 @@ internal sealed record FindingDraft
             Services = impact,
             Stops = downEntryPoints,
             Survives = survivors,
-            SurvivesCount = Hit is null ? 0 : target.EntryPoints.Length - Hit.Count,
+            SurvivesCount = PossiblyDownEntryPoints is null ? 0 : target.EntryPoints.Length - PossiblyDownEntryPoints.Count,
             Chain = Chain,
             Witness = Witness,
             Confidence = Confidence,
             Verdict = Verdict,
             Fix = Fix,
             Unknowns = Unknowns,
-            Fingerprint = Fingerprints.FingerprintOf(
-                RuleId,
-                NodeId,
-                $"{target.Id}/{Discriminator ?? Class?.ToString() ?? "state"}"
-            ),
-            Rank = Ranks.RankOfFinding(
+            Fingerprint = Fingerprints.Compute(RuleId, NodeId, $"{target.Id}/{Discriminator ?? Class?.ToString() ?? "state"}"),
+            Rank = FindingRanks.RankSystemFinding(
                 Level.Level,
-                EntryPoints.Select(e => e.Tier).DefaultIfEmpty(LeastTier).Min(),
+                EntryPoints.Select(e => e.Tier).DefaultIfEmpty(LeastCriticalTier).Min(),
                 share,
-                RankedAs ?? Class,
+                RankingClass ?? Class,
                 Confidence,
                 target.Role
             ),
@@ -141,26 +142,26 @@ internal sealed record FindingDraft
         };
     }
 
-    private static ImmutableArray<string> FirstOthers(
+    private static ImmutableArray<string> GetFirstSurvivors(
         ImmutableArray<EntryPoint> entryPoints,
-        IReadOnlyList<int> hit,
-        OpenCalls[] open
+        IReadOnlyList<int> possiblyDown,
+        UnresolvedCallList[] unresolved
     )
     {
-        var others = ImmutableArray.CreateBuilder<string>(SurvivorsNamed);
-        var notKnown = open.Length == 0 ? null : open.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
-        for (var (e, next) = (0, 0); e < entryPoints.Length && others.Count < SurvivorsNamed; e++)
+        var survivors = ImmutableArray.CreateBuilder<string>(MaxListedEntryPoints);
+        var notKnown = unresolved.Length == 0 ? null : unresolved.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
+        for (var (e, next) = (0, 0); e < entryPoints.Length && survivors.Count < MaxListedEntryPoints; e++)
         {
-            if (next < hit.Count && hit[next] == e)
+            if (next < possiblyDown.Count && possiblyDown[next] == e)
             {
                 next++;
             }
             else if (notKnown?.Contains(entryPoints[e].Id) != true)
             {
-                others.Add(entryPoints[e].Id);
+                survivors.Add(entryPoints[e].Id);
             }
         }
 
-        return others.DrainToImmutable();
+        return survivors.DrainToImmutable();
     }
 }

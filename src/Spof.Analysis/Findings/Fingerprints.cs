@@ -9,6 +9,6 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class Fingerprints
 {
-    public static string FingerprintOf(string ruleId, string nodeId, string discriminator) =>
+    public static string Compute(string ruleId, string nodeId, string discriminator) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{ruleId}|{nodeId}|{discriminator}")).AsSpan(0, 8));
 }

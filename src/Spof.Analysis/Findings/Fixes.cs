@@ -6,173 +6,176 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class Fixes
 {
-    private const string AsynchronousStandby = "An asynchronous standby can lose the last writes.";
-    private const string SplitBrain = "Without a quorum, both copies can accept writes after a network partition.";
-    private const string ConcurrentInstances = "Check that timers, migrations and locks are safe with two instances.";
+    private const string AsynchronousStandbyCaution = "An asynchronous standby can lose the last writes.";
+    private const string SplitBrainCaution = "Without a quorum, both copies can accept writes after a network partition.";
+    private const string ConcurrentInstancesCaution = "Check that timers, migrations and locks are safe with two instances.";
 
-    public static readonly Remedy AutomaticFailover = new(
+    public static readonly Remedy EnableAutomaticFailover = new(
         "Enable automatic failover.",
         "Use an operator, a managed service, or a quorum of three that elects the primary, and connect writers to an address "
-            + $"that follows the primary. {SplitBrain} {AsynchronousStandby}"
+            + $"that follows the primary. {SplitBrainCaution} {AsynchronousStandbyCaution}"
     );
 
-    public static readonly Remedy EveryInstanceNeeded = new(
+    public static readonly Remedy ReplicateShards = new(
         "Give each shard a replica, or require fewer instances.",
         "More instances alone make an outage more likely, because each one is required."
     );
 
-    public static readonly Remedy WholeCluster = new(
+    public static readonly Remedy ConnectToCluster = new(
         "Connect to the cluster address, or list all members.",
         "A client that tries the members in order waits for its connection timeout each time, so keep that timeout short."
     );
 
-    public static readonly Remedy Sentinels = WholeCluster with
+    public static readonly Remedy ConnectThroughSentinels = ConnectToCluster with
     {
         Caution = "If sentinels monitor the members, list the sentinels and set 'serviceName'. They report the current primary.",
     };
 
-    public static readonly Remedy MongoDbCluster = WholeCluster with
+    public static readonly Remedy ConnectToMongoDbCluster = ConnectToCluster with
     {
         Caution = "Remove 'directConnection' first. With it, the driver accepts only one host.",
     };
 
-    public static readonly Remedy UnknownReplication = new(
+    public static readonly Remedy ConfigureReplication = new(
         "Configure replication, or set nodes[].failover in spof.yml.",
         "An operator resource or clustering variables also show replication. Instances that do not replicate hold different "
             + "data, and each is a single point of failure."
     );
 
-    public static readonly Remedy Replication = new(
+    public static readonly Remedy UseReplicatingService = new(
         "Use an operator or a managed service that replicates.",
         "Until then, run 1 instance, so that all requests see the same data. If replication is set up outside the scanned files, "
             + "set nodes[].failover in spof.yml."
     );
 
-    public static readonly Remedy UnknownInstances = new(
+    public static readonly Remedy DeclareReplicaCount = new(
         "Set nodes[].replicas in spof.yml, and run at least two.",
         "The scanned files do not show how many instances run."
     );
 
-    public static readonly Remedy LowerBound = new(
+    public static readonly Remedy RaiseMinimumInstances = new(
         "Raise the minimum to two instances.",
-        $"Change the minimum of the autoscaler, or the variant that runs one instance. {ConcurrentInstances}"
+        $"Change the minimum of the autoscaler, or the variant that runs one instance. {ConcurrentInstancesCaution}"
     );
 
-    public static readonly Remedy Replicas = new("Run two instances on different hosts.", ConcurrentInstances);
+    public static readonly Remedy RunTwoInstances = new("Run two instances on different hosts.", ConcurrentInstancesCaution);
 
-    public static readonly Remedy ReplicasOverZones = new("Run two instances in different zones.", ConcurrentInstances);
+    public static readonly Remedy RunTwoInstancesAcrossZones = new(
+        "Run two instances in different zones.",
+        ConcurrentInstancesCaution
+    );
 
-    public static readonly Remedy Overload = new(
+    public static readonly Remedy AddCapacity = new(
         "Run more instances.",
         "A load that needs k instances requires at least k + 1. With n zones, provide n ÷ (n − 1) times the capacity. An "
             + "autoscaler reacts too late for the moment of the failure."
     );
 
-    public static readonly Remedy CascadingLoad = new(
+    public static readonly Remedy PreventCascadingOverload = new(
         "Size each alternative for the whole load, or shed load.",
         "A rate limit or a reduced response keeps the excess from moving on. Retries add to the load of an overloaded alternative."
     );
 
-    public static readonly Remedy StartWithout = new(
+    public static readonly Remedy ConnectOnFirstUse = new(
         "Let services start without it, and connect on first use.",
         "Retry with a delay, and report 'not ready' instead of exiting. A service must not serve data that it has not loaded."
     );
 
-    public static readonly Remedy UnconfirmedDependency = new(
+    public static readonly Remedy ConfirmDependency = new(
         "Check whether its callers require it.",
         "Only an address in the configuration of a caller indicates the dependency."
     );
 
-    public static readonly Remedy VolumeOfOneHost = new(
+    public static readonly Remedy MoveDataOffVolume = new(
         "Move the data from the volume to a database or object store.",
         "Only one host can attach a ReadWriteOnce volume, so an instance on another host cannot start. Then place the instances "
             + "on different hosts."
     );
 
-    public static readonly Remedy Standby = new(
+    public static readonly Remedy AddStandby = new(
         "Add a standby with automatic failover.",
-        $"Use a connection string that follows the primary. A standby on the same host or volume adds nothing. {AsynchronousStandby}"
+        $"Use a connection string that follows the primary. A standby on the same host or volume adds nothing. {AsynchronousStandbyCaution}"
     );
 
-    public static readonly Remedy OnlyCopy = new(
+    public static readonly Remedy AddPersistentReplica = new(
         "Add a replica with automatic failover and persistence.",
-        $"It holds the only copy of its data, so both instances need a persistent volume. {AsynchronousStandby}"
+        $"It holds the only copy of its data, so both instances need a persistent volume. {AsynchronousStandbyCaution}"
     );
 
-    public static readonly Remedy ManagedStandby = new(
+    public static readonly Remedy EnableManagedStandby = new(
         "Enable a standby in a second zone at its provider.",
         "Providers call this multi-AZ or zone-redundant. Connect to the address that follows the primary, with a client that "
-            + $"reconnects. A backup is not redundancy. {AsynchronousStandby}"
+            + $"reconnects. A backup is not redundancy. {AsynchronousStandbyCaution}"
     );
 
-    public static readonly Remedy Quorum = new(
+    public static readonly Remedy RunThreeMembers = new(
         "Run three members with replicated data.",
         "List all members in the connection. Queues, topics and indexes that are not replicated are still lost with their member."
     );
 
-    public static readonly Remedy CacheFallback = new(
+    public static readonly Remedy TreatCacheErrorAsMiss = new(
         "Treat a cache error as a miss, with a short timeout.",
         "This is safe only for data that has another source. That source then carries the full load, so check that it can."
     );
 
-    public static readonly Remedy Fallback = new(
+    public static readonly Remedy AddFallback = new(
         "Add a fallback (queue or cached response).",
         "A queue must not repeat payments. Test the fallback regularly."
     );
 
-    public static readonly Remedy SecondProvider = new(
+    public static readonly Remedy AddSecondProvider = new(
         "Fail over to a second provider.",
         "Providers differ in limits and behavior, so send the second one a share of the traffic."
     );
 
-    public static readonly Remedy Pair = new(
+    public static readonly Remedy SeparateHostsAndZones = new(
         "Run them on different hosts and zones.",
         "Also use different maintenance windows. Two instances of one kind still share their version, image and configuration."
     );
 
-    public static readonly Remedy PairOfThirdParties = new(
+    public static readonly Remedy AddIndependentFallback = new(
         "Add a fallback that needs neither.",
         "Use a queue or a cached response, or choose vendors that share no network. Send the fallback a share of the traffic."
     );
 
-    public static readonly Remedy RollingUpdate = new(
+    public static readonly Remedy UseRollingUpdate = new(
         "Use a rolling update.",
         "Set the strategy RollingUpdate with maxUnavailable below the replica count, and add a readiness probe. Two versions then "
             + "run side by side, so messages and tables must be compatible with both."
     );
 
-    public static readonly Remedy Budget = new(
+    public static readonly Remedy AllowOneEviction = new(
         "Set 'maxUnavailable: 1'.",
         "One instance at a time can then move. If the others cannot carry the load, run one more."
     );
 
-    public static readonly Remedy BudgetOfOne = new(
+    public static readonly Remedy ScaleOutAndAllowOneEviction = new(
         "Run two instances and set 'maxUnavailable: 1'.",
         "A PodDisruptionBudget cannot keep a single instance up. Until there are two, delete it so that drains can finish."
     );
 
-    public static readonly Remedy ColdStart = new(
+    public static readonly Remedy BreakStartupCycle = new(
         "Let one of them start without the other.",
         "Connect on first use and retry. Until then, keep a runbook that says which one to start manually, and how."
     );
 
-    public static readonly Remedy MissedTarget = new(
+    public static readonly Remedy ReduceMainDowntimeCause = new(
         "Add redundancy or a fallback there.",
         "Start with the component that causes the most downtime. If the estimate uses default figures, first set measured ones "
             + "under 'nodes' in spof.yml."
     );
 
-    public static readonly Remedy MissingNine = new(
+    public static readonly Remedy AddFallbackOrRedundancy = new(
         "Add a fallback or redundancy.",
         "A plan with a higher SLA also helps. An SLA is a refund threshold, so set measured figures under 'nodes' in spof.yml."
     );
 
-    public static readonly Remedy LowerTier = new(
+    public static readonly Remedy AddFallbackOrRaiseTier = new(
         "Add a fallback, or raise its tier.",
         "A higher tier means the same on-call duty and change control as its callers. More instances do not prevent planned downtime."
     );
 
-    public static readonly Remedy ComposeHost = new(
+    public static readonly Remedy MoveFromComposeToCluster = new(
         "Run the system on several hosts (Kubernetes, Docker Swarm).",
         "Compose runs a project on one host, so more containers do not help. Alternatively, accept the risk."
     );
@@ -181,7 +184,7 @@ internal static class Fixes
     public static Remedy GetDomainFix(FailureClass failureClass, TargetKind target) =>
         failureClass switch
         {
-            FailureClass.Host or FailureClass.Zone when target == TargetKind.Compose => ComposeHost,
+            FailureClass.Host or FailureClass.Zone when target == TargetKind.Compose => MoveFromComposeToCluster,
             FailureClass.Host => new(
                 "Spread the instances over hosts.",
                 "Use required anti-affinity, or a topology spread constraint with DoNotSchedule. Such rules leave pods pending "
@@ -202,15 +205,15 @@ internal static class Fixes
     public static Remedy GetSingleInstanceFix(ComponentKind kind) =>
         kind switch
         {
-            ComponentKind.Database => Standby,
-            ComponentKind.Cache => CacheFallback,
-            ComponentKind.Broker or ComponentKind.SearchEngine or ComponentKind.Coordination => Quorum,
-            ComponentKind.ThirdParty => Fallback,
+            ComponentKind.Database => AddStandby,
+            ComponentKind.Cache => TreatCacheErrorAsMiss,
+            ComponentKind.Broker or ComponentKind.SearchEngine or ComponentKind.Coordination => RunThreeMembers,
+            ComponentKind.ThirdParty => AddFallback,
             ComponentKind.ObjectStore => new(
                 "Use a replicated or managed object store.",
                 "Erasure coding needs at least four nodes. Deletions are replicated too, so keep versions or backups."
             ),
-            ComponentKind.LoadBalancer or ComponentKind.Gateway => Replicas with
+            ComponentKind.LoadBalancer or ComponentKind.Gateway => RunTwoInstances with
             {
                 Caution = "Both instances use the same configuration, so roll out a change to one of them first.",
             },
@@ -240,23 +243,23 @@ internal static class Fixes
                 "A job can run twice after a leader change, so make jobs idempotent."
             ),
             ComponentKind.Route => new("Add a second backend to the route."),
-            _ => Replicas,
+            _ => RunTwoInstances,
         };
 
     /// <summary>
     /// Returns the fix for a dependency that only startup requires. Some platforms need a setting instead of a code change.
     /// </summary>
     public static Remedy GetStartupFix(DeploymentTarget target, string id) =>
-        target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix ?? StartWithout;
+        target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix ?? ConnectOnFirstUse;
 
     /// <summary>Returns the fix for callers that connect to one member of a cluster.</summary>
     public static Remedy GetClusterFix(Component member, Component cluster)
     {
         if (member.Technology == Libraries.Server.MongoDb.Product)
         {
-            return MongoDbCluster;
+            return ConnectToMongoDbCluster;
         }
 
-        return cluster.Kind == ComponentKind.Cache ? Sentinels : WholeCluster;
+        return cluster.Kind == ComponentKind.Cache ? ConnectThroughSentinels : ConnectToCluster;
     }
 }

@@ -8,32 +8,34 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class Messages
 {
-    private const int MostNames = 3;
+    private const int MaxListedServices = 3;
 
     /// <summary>Returns a short list of names, with a count of the rest.</summary>
-    public static string Names(IReadOnlyList<string> names) => Phrases.List(names, most: 2);
+    public static string FormatNames(IReadOnlyList<string> names) => Phrases.FormatList(names, maxShown: 2);
 
     /// <summary>Returns "1 instance" or "3 instances".</summary>
-    public static string Instances(int count) => Phrases.Count(count, "instance", "instances");
+    public static string FormatInstanceCount(int count) => Phrases.FormatCount(count, "instance", "instances");
 
     /// <summary>Returns the finding with its final message. Findings of code rules already include the action.</summary>
     public static Finding Complete(Finding finding)
     {
-        var message = finding.TargetId is null ? finding.Message : GetForms(finding).FirstOrDefault(Fits) ?? finding.Message;
-        return finding with { Message = Limit(message) };
+        var message = finding.TargetId is null
+            ? finding.Message
+            : GetCandidateMessages(finding).FirstOrDefault(FitsMaxLength) ?? finding.Message;
+        return finding with { Message = Shorten(message) };
     }
 
     /// <summary>Omits sentences of a message that is too long. Only a first sentence that is too long by itself is cut.</summary>
-    public static string Limit(string message)
+    public static string Shorten(string message)
     {
-        var shortened = MessageText.Shorten(message);
-        return Fits(shortened) ? shortened : shortened[..(Finding.MaxMessageLength - 1)] + "…";
+        var shortened = DiagnosticMessageFormatter.Shorten(message);
+        return FitsMaxLength(shortened) ? shortened : shortened[..(Finding.MaxMessageLength - 1)] + "…";
     }
 
-    private static bool Fits(string message) => message.Length <= Finding.MaxMessageLength;
+    private static bool FitsMaxLength(string message) => message.Length <= Finding.MaxMessageLength;
 
     /// <summary>Returns the possible messages, from the most to the least detailed.</summary>
-    private static IEnumerable<string> GetForms(Finding finding)
+    private static IEnumerable<string> GetCandidateMessages(Finding finding)
     {
         string[] actions = [Remedy.GetAction(finding.Fix), Remedy.GetShortAction(finding.Fix)];
         string[] consequences = [.. GetConsequences(finding)];
@@ -52,7 +54,7 @@ internal static class Messages
             (ending, consequence) => $"{finding.Message} {consequence}{ending}"
         );
         var withoutConsequence = actions.Select(action => $"{finding.Message} {action}");
-        var rest = finding.Properties.ContainsKey(LossFindings.Cause)
+        var rest = finding.Properties.ContainsKey(SingleFailureFindings.CauseProperty)
             ? withoutConsequence
             : withoutAction.Concat(withoutConsequence);
         foreach (var form in rest)
@@ -73,18 +75,18 @@ internal static class Messages
         if (others.Length == 0)
         {
             var isGateway = finding.Services[0].Backends is not null;
-            yield return $"{condition}, {(isGateway ? "all routes behind it" : "the service")} {GetPredicate(finding, isGateway)}.";
+            yield return $"{condition}, {(isGateway ? "all routes behind it" : "the service")} {DescribeEffect(finding, isGateway)}.";
             yield break;
         }
 
         var isPlural =
             others is not [{ IsWhole: true } or { Backends: null, Routes.Length: 1 } or { Routes.Length: 0, Jobs.Length: 1 }];
-        for (var most = Math.Min(MostNames, others.Length); most > 0; most--)
+        for (var most = Math.Min(MaxListedServices, others.Length); most > 0; most--)
         {
-            yield return $"{condition}, {ServiceImpact.Describe(others, most)} {GetPredicate(finding, isPlural)}.";
+            yield return $"{condition}, {ServiceImpact.Describe(others, most)} {DescribeEffect(finding, isPlural)}.";
         }
 
-        yield return $"{condition}, {Phrases.Count(others.Length, "service", "services")} {GetPredicate(finding, others.Length > 1)}.";
+        yield return $"{condition}, {Phrases.FormatCount(others.Length, "service", "services")} {DescribeEffect(finding, others.Length > 1)}.";
     }
 
     private static string GetCondition(Finding finding) =>
@@ -98,29 +100,31 @@ internal static class Messages
 
     private static string GetComponentCondition(Finding finding)
     {
-        if (finding.Properties.ContainsKey(LossFindings.OnlyPrimary))
+        if (finding.Properties.ContainsKey(SingleFailureFindings.OnlyPrimaryProperty))
         {
             return "If the primary fails";
         }
 
-        if (finding.Properties.ContainsKey(LossFindings.OneOfSeveral))
+        if (finding.Properties.ContainsKey(SingleFailureFindings.AllInstancesRequiredProperty))
         {
             return "If one instance fails";
         }
 
-        return finding.Properties.ContainsKey(LossFindings.Cause) ? $"If '{finding.NodeName}' fails" : "If it fails";
+        return finding.Properties.ContainsKey(SingleFailureFindings.CauseProperty)
+            ? $"If '{finding.NodeName}' fails"
+            : "If it fails";
     }
 
-    private static string GetPredicate(Finding finding, bool isPlural)
+    private static string DescribeEffect(Finding finding, bool isPlural)
     {
-        var isCertain = finding.Verdict == Verdict.Certain;
+        var isCertain = finding.Verdict == OutageCertainty.Certain;
         var be = isPlural ? "are" : "is";
         return (finding.Modes, isCertain) switch
         {
-            ([Mode.Start], true) => "cannot restart",
-            ([Mode.Start], false) => "may not restart",
-            ([Mode.Write] or [Mode.Write, Mode.Start], true) => "cannot write",
-            ([Mode.Write] or [Mode.Write, Mode.Start], false) => "may be unable to write",
+            ([OperationMode.Start], true) => "cannot restart",
+            ([OperationMode.Start], false) => "may not restart",
+            ([OperationMode.Write] or [OperationMode.Write, OperationMode.Start], true) => "cannot write",
+            ([OperationMode.Write] or [OperationMode.Write, OperationMode.Start], false) => "may be unable to write",
             (_, true) => $"{be} down",
             _ => "may be down",
         };

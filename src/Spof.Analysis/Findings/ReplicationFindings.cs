@@ -14,16 +14,16 @@ internal sealed class ReplicationFindings(TargetAnalysis analysis)
         new FindingDraft
         {
             RuleId = "SPOF7013",
-            Level = new JudgedLevel(FindingLevel.Error, "the data is inconsistent even if nothing fails"),
+            Level = new SeverityDecision(FindingLevel.Error, "the data is inconsistent even if nothing fails"),
             Message =
                 $"'{store.Name}' runs {store.Instances} instances that do not replicate. Each connection reaches different data.",
             NodeId = store.Id,
             NodeName = store.Name,
-            Stops = false,
+            AreEntryPointsDown = false,
             Chain = store.Evidence,
             Witness = [store.Id],
             Confidence = Confidence.High,
-            Fix = Fixes.Replication.ToString(),
+            Fix = Fixes.UseReplicatingService.ToString(),
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "dataLoss"),
-        }.In(analysis);
+        }.ToFinding(analysis);
 }

@@ -5,70 +5,70 @@ namespace Spof.Analysis.Findings;
 
 /// <summary>Reports failed resource checks (SPOF6001 to SPOF6013), rated by the entry points that require the resource.</summary>
 /// <param name="analysis">The analyzed target.</param>
-/// <param name="losses">The single-failure findings of the target.</param>
-internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Finding> losses)
+/// <param name="singleFailureFindings">The single-failure findings of the target.</param>
+internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Finding> singleFailureFindings)
 {
     /// <summary>The finding property that lists the equivalent checks of other scanners.</summary>
-    public const string OtherScanners = "otherScanners";
+    public const string OtherScannersProperty = "otherScanners";
 
     /// <summary>The ids of the rules about instance or zone redundancy. The first one is about instances.</summary>
-    public static readonly string[] OfRedundancy = ["SPOF6001", "SPOF6002", "SPOF6003"];
+    public static readonly string[] RedundancyRuleIds = ["SPOF6001", "SPOF6002", "SPOF6003"];
 
     /// <summary>The ids of the rules about unexpectedly low durability, which no single-failure finding covers.</summary>
-    private static readonly string[] OfSurprise = ["SPOF6011", "SPOF6013"];
+    private static readonly string[] DurabilityRuleIds = ["SPOF6011", "SPOF6013"];
 
-    private readonly AffectedEntryPoints _affected = new(analysis);
+    private readonly OutageFinder _outages = new(analysis);
 
-    private readonly HashSet<string> _told =
+    private readonly HashSet<string> _reportedNodeIds =
     [
-        .. losses
+        .. singleFailureFindings
             .Where(f => f is { Level: > FindingLevel.Note, Class: <= FailureClass.Zone })
             .SelectMany(f => f.Witness.Take(1).Append(f.NodeId)),
     ];
 
-    public IEnumerable<Finding> All() =>
+    public IEnumerable<Finding> FindAll() =>
         from component in analysis.Index.Components
         where component is { Checks.IsEmpty: false, Instances.Max: not 0 }
-        let needing = _affected
-            .WhereDown([analysis.Index.IndexOf(component.Id)], Verdict.Certain, Modes.Serving)
+        let dependents = _outages
+            .FindDownEntryPoints([analysis.Index.IndexOf(component.Id)], OutageCertainty.Certain, Modes.Serving)
             .EntryPoints.Select(e => analysis.Index.Target.EntryPoints[e])
             .ToArray()
         from check in component.Checks
-        select FromCheck(component, check, needing);
+        select CreateFinding(component, check, dependents);
 
-    private JudgedLevel LevelOf(Component component, ConceptCheck check, EntryPoint[] needing)
+    private SeverityDecision GetSeverity(Component component, ConceptCheck check, EntryPoint[] dependents)
     {
         if (check.UnknownReason is not null)
         {
-            return JudgedLevel.Note("it depends on an unknown value");
+            return SeverityDecision.CreateNote("it depends on an unknown value");
         }
 
-        if (OfSurprise.Contains(check.RuleId) && needing.Length > 0)
+        if (DurabilityRuleIds.Contains(check.RuleId) && dependents.Length > 0)
         {
-            return JudgedLevel.Warning(
+            return SeverityDecision.CreateWarning(
                 "the deployment is less durable than its definition suggests, and an entry point requires it"
             );
         }
 
-        if (!OfRedundancy.Concat(OfSurprise).Contains(check.RuleId))
+        if (!RedundancyRuleIds.Concat(DurabilityRuleIds).Contains(check.RuleId))
         {
-            return JudgedLevel.Note("it does not by itself create a single point of failure");
+            return SeverityDecision.CreateNote("it does not by itself create a single point of failure");
         }
 
-        if (!needing.Any(e => e.Tier <= Levels.LeastCritical))
+        if (!dependents.Any(e => e.Tier <= FailureSeverities.MaxCriticalTier))
         {
-            return JudgedLevel.Note("no entry point of tier 0 or 1 is known to require it");
+            return SeverityDecision.CreateNote("no entry point of tier 0 or 1 is known to require it");
         }
 
         return IsReportedElsewhere(component, check)
-            ? JudgedLevel.Note("another finding reports the outage")
-            : JudgedLevel.Warning("an entry point of tier 0 or 1 requires it");
+            ? SeverityDecision.CreateNote("another finding reports the outage")
+            : SeverityDecision.CreateWarning("an entry point of tier 0 or 1 requires it");
     }
 
     private bool IsReportedElsewhere(Component component, ConceptCheck check) =>
-        _told.Contains(component.Id)
-        || component.Placements.SelectMany(p => p.Shares).Any(share => _told.Contains(share.DomainId))
-        || (component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == OfRedundancy[0]);
+        _reportedNodeIds.Contains(component.Id)
+        || component.Placements.SelectMany(p => p.Shares).Any(share => _reportedNodeIds.Contains(share.DomainId))
+        || (component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == RedundancyRuleIds[0]);
 
     private static Remedy ChooseFix(Component component)
     {
@@ -77,7 +77,7 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         return own ?? Fixes.GetSingleInstanceFix(component.Kind);
     }
 
-    private string DescribeProblem(Component component, ConceptCheck check, EntryPoint[] needing)
+    private string DescribeProblem(Component component, ConceptCheck check, EntryPoint[] dependents)
     {
         var problem = $"'{component.Name}' {check.Problem}.";
         if (check.UnknownReason is not null)
@@ -88,35 +88,35 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         string[] callers =
         [
             .. analysis
-                .Index.Services.GetImpact(needing.Select(e => e.ComponentId))
+                .Index.Services.GetImpact(dependents.Select(e => e.ComponentId))
                 .Where(s => s.ServiceId != component.Id)
                 .Select(s => s.Name),
         ];
-        return callers.Length == 0 ? problem : $"{problem} Required by {Phrases.List(callers, most: 1)}.";
+        return callers.Length == 0 ? problem : $"{problem} Required by {Phrases.FormatList(callers, maxShown: 1)}.";
     }
 
-    private Finding FromCheck(Component component, ConceptCheck check, EntryPoint[] needing)
+    private Finding CreateFinding(Component component, ConceptCheck check, EntryPoint[] dependents)
     {
-        var verdict = check.UnknownReason is null ? Verdict.Certain : Verdict.Possible;
+        var verdict = check.UnknownReason is null ? OutageCertainty.Certain : OutageCertainty.Possible;
         return new FindingDraft
         {
             RuleId = check.RuleId,
-            Level = LevelOf(component, check, needing),
-            Message = DescribeProblem(component, check, needing),
+            Level = GetSeverity(component, check, dependents),
+            Message = DescribeProblem(component, check, dependents),
             NodeId = component.Id,
             NodeName = component.Name,
-            EntryPoints = needing,
-            Stops = false,
+            EntryPoints = dependents,
+            AreEntryPointsDown = false,
             Verdict = verdict,
             Chain = [check.At],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
             Fix = check.Fix ?? ChooseFix(component).ToString(),
-            Unknowns = check.UnknownReason is { } reason ? [new Unknown(check.Concept, reason, check.At.At)] : [],
+            Unknowns = check.UnknownReason is { } reason ? [new UnknownFact(check.Concept, reason, check.At.At)] : [],
             Discriminator = check.Concept,
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("concept", check.Concept)
-                .Add(OtherScanners, check.Peers),
-        }.In(analysis);
+                .Add(OtherScannersProperty, check.Peers),
+        }.ToFinding(analysis);
     }
 }

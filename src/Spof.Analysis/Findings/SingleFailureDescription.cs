@@ -13,7 +13,7 @@ internal sealed record SingleFailureDescription
 
     public required string NodeName { get; init; }
 
-    public required Impacts Impacts { get; init; }
+    public required FailureImpacts Impacts { get; init; }
 
     /// <summary>The description of the problem, without its consequence or fix.</summary>
     public required string Message { get; init; }
@@ -24,7 +24,7 @@ internal sealed record SingleFailureDescription
     public required Func<FunctionGraph, IEnumerable<int>> GetFailedFunctions { get; init; }
 
     /// <summary>Returns the evidence that places the failed component of an impact in the failed domain.</summary>
-    public Func<Impact, ImmutableArray<Evidence>> GetPlacementEvidence { get; init; } = _ => [];
+    public Func<EntryPointImpact, ImmutableArray<Evidence>> GetPlacementEvidence { get; init; } = _ => [];
 
     /// <summary>The reason to report the finding as a note at most; null if there is none.</summary>
     public string? DowngradeReason { get; init; }

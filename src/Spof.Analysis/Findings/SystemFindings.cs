@@ -7,14 +7,14 @@ internal static class SystemFindings
 {
     public static ImmutableArray<Finding> FindInSystem(SystemModel system, IEnumerable<TargetAnalysis> targets)
     {
-        var state = new ProcessState(system.Projects);
+        var state = new InProcessStateFinder(system.Projects);
         var found = targets.SelectMany(target => FindInTarget(target, state)).ToList();
 
         return
         [
             .. CodeRuleFindings
-                .Join(system, found.ConvertAll(f => OfStandIn(f, system)))
-                .Select(WithValueHops)
+                .Merge(system, found.ConvertAll(f => DowngradeForDevelopmentSetup(f, system)))
+                .Select(AddTemplateValueEvidence)
                 .OrderByDescending(f => f.Rank)
                 .ThenBy(f => f.RuleId, StringComparer.Ordinal)
                 .ThenBy(f => f.NodeId, StringComparer.Ordinal)
@@ -24,33 +24,36 @@ internal static class SystemFindings
     }
 
     /// <summary>Returns the findings of the system rules for one target. Their messages state only the problem.</summary>
-    public static List<Finding> FindInTarget(TargetAnalysis target, ProcessState state)
+    public static List<Finding> FindInTarget(TargetAnalysis target, InProcessStateFinder state)
     {
-        var evidence = new EvidenceChain(target.Index);
-        var losses = new LossFindings(target, evidence, state).All().ToList();
+        var evidence = new EvidenceChainBuilder(target.Index);
+        var losses = new SingleFailureFindings(target, evidence, state).FindAll().ToList();
         return
         [
-            .. new ResourceFindings(target, losses).All(),
-            .. StateFindings.JoinWithLoss([.. losses, .. new StateFindings(target, state).All()]),
-            .. new PairFindings(target, evidence).All(),
-            .. new UpdateFindings(target).All(),
-            .. new DrainFindings(target).All(),
+            .. new ResourceFindings(target, losses).FindAll(),
+            .. InMemoryStateFindings.MergeWithSingleInstanceFindings([
+                .. losses,
+                .. new InMemoryStateFindings(target, state).FindAll(),
+            ]),
+            .. new DoubleFailureFindings(target, evidence).FindAll(),
+            .. new UpdateStrategyFindings(target).FindAll(),
+            .. new DrainFindings(target).FindAll(),
             .. new ReplicationFindings(target).FindAll(),
-            .. new WeaknessFindings(target).All(),
-            .. new ColdStartFindings(target).All(),
-            .. new CapacityFindings(target, evidence).All(),
-            .. new AvailabilityFindings(target).All(),
-            .. new TierFindings(target).All(),
-            .. new CallFindings(target).All(),
+            .. new HealthCheckFindings(target).FindAll(),
+            .. new ColdStartFindings(target).FindAll(),
+            .. new CapacityFindings(target, evidence).FindAll(),
+            .. new AvailabilityFindings(target).FindAll(),
+            .. new TierFindings(target).FindAll(),
+            .. new CallFindings(target).FindAll(),
         ];
     }
 
     /// <summary>
     /// Reduces a finding in a development setup to a note, except for third parties, which production also uses.
     /// </summary>
-    private static Finding OfStandIn(Finding finding, SystemModel system) =>
+    private static Finding DowngradeForDevelopmentSetup(Finding finding, SystemModel system) =>
         finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty }
-        && WhyNotProduction(system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)) is { } reason
+        && GetNonProductionReason(system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)) is { } reason
             ? finding with
             {
                 Level = FindingLevel.Note,
@@ -58,7 +61,7 @@ internal static class SystemFindings
             }
             : finding;
 
-    private static string? WhyNotProduction(DeploymentTarget? target) =>
+    private static string? GetNonProductionReason(DeploymentTarget? target) =>
         target switch
         {
             { StandsInFor: { } format } => $"{format}, which deploys production, was not read",
@@ -67,15 +70,15 @@ internal static class SystemFindings
         };
 
     /// <summary>Adds the location of the substituted value after each piece of evidence that comes from a template.</summary>
-    public static Finding WithValueHops(Finding finding)
+    public static Finding AddTemplateValueEvidence(Finding finding)
     {
-        if (finding.Chain.All(e => e.At.ValueAt is null))
+        if (finding.Chain.All(e => e.At.ValuePosition is null))
         {
             return finding;
         }
 
         var chain = finding.Chain.SelectMany(e =>
-            e.At.ValueAt is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e }
+            e.At.ValuePosition is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e }
         );
         return finding with { Chain = [.. chain] };
     }

@@ -11,45 +11,47 @@ namespace Spof.Analysis.Findings;
 internal sealed class TierFindings(TargetAnalysis analysis)
 {
     /// <summary>The highest tier number that counts as critical.</summary>
-    private const int LeastCritical = 1;
+    private const int MaxCriticalTier = 1;
 
     private readonly DeploymentTarget _target = analysis.Index.Target;
-    private readonly AffectedEntryPoints _affected = new(analysis);
+    private readonly OutageFinder _outages = new(analysis);
 
-    public IEnumerable<Finding> All()
+    public IEnumerable<Finding> FindAll()
     {
         for (var c = 0; c < analysis.Index.Components.Length; c++)
         {
             var component = analysis.Index.Components[c];
-            if (component.Tier is not { } stated || stated.Tier == 0)
+            if (component.Tier is not { } declared || declared.Tier == 0)
             {
                 continue;
             }
 
-            var (modes, entryPoints) = _affected.WhereDown([c], Verdict.Certain, Modes.Serving);
-            EntryPoint[] higher =
+            var (modes, entryPoints) = _outages.FindDownEntryPoints([c], OutageCertainty.Certain, Modes.Serving);
+            EntryPoint[] moreCritical =
             [
-                .. entryPoints.Select(e => _target.EntryPoints[e]).Where(e => e.Tier <= LeastCritical && e.Tier < stated.Tier),
+                .. entryPoints
+                    .Select(e => _target.EntryPoints[e])
+                    .Where(e => e.Tier <= MaxCriticalTier && e.Tier < declared.Tier),
             ];
-            if (higher.Length > 0)
+            if (moreCritical.Length > 0)
             {
-                yield return FromStatedTier(component, stated, modes, higher);
+                yield return CreateFinding(component, declared, modes, moreCritical);
             }
         }
     }
 
-    private Finding FromStatedTier(
+    private Finding CreateFinding(
         Component component,
-        StatedTier stated,
-        ImmutableArray<Mode> modes,
+        StatedTier declared,
+        ImmutableArray<OperationMode> modes,
         EntryPoint[] entryPoints
     ) =>
         new FindingDraft
         {
             RuleId = "SPOF7040",
-            Level = JudgedLevel.Warning("it affects an entry point of tier 0 or 1"),
+            Level = SeverityDecision.CreateWarning("it affects an entry point of tier 0 or 1"),
             Message =
-                $"'{component.Name}' has tier {stated.Tier}, but '{entryPoints[0].Name}' (tier {entryPoints[0].Tier}) requires it. It may be unavailable for longer than that tier allows.",
+                $"'{component.Name}' has tier {declared.Tier}, but '{entryPoints[0].Name}' (tier {entryPoints[0].Tier}) requires it. It may be unavailable for longer than that tier allows.",
             NodeId = component.Id,
             NodeName = component.Name,
             Modes = modes,
@@ -57,10 +59,10 @@ internal sealed class TierFindings(TargetAnalysis analysis)
             Chain =
             [
                 .. entryPoints[0].Evidence.Take(1),
-                new Evidence(EvidenceLayer.Config, stated.At, $"tier: {stated.Tier.ToString(CultureInfo.InvariantCulture)}"),
+                new Evidence(EvidenceLayer.Config, declared.At, $"tier: {declared.Tier.ToString(CultureInfo.InvariantCulture)}"),
                 .. component.Evidence.Take(1),
             ],
             Confidence = Confidence.High,
-            Fix = Fixes.LowerTier.ToString(),
-        }.In(analysis);
+            Fix = Fixes.AddFallbackOrRaiseTier.ToString(),
+        }.ToFinding(analysis);
 }

@@ -6,21 +6,21 @@ namespace Spof.Analysis.Graphs;
 /// </summary>
 internal static class BackgroundWork
 {
-    internal enum Role
+    internal enum BackgroundRole
     {
         /// <summary>Background work is incidental to the entry points of the component.</summary>
-        Aside,
+        Incidental,
 
         /// <summary>The user declared the entry point, and it may or may not rely on background work.</summary>
         Unknown,
 
         /// <summary>Background work is the purpose of an entry point.</summary>
-        Purpose,
+        Essential,
     }
 
-    public static Role[] RolesInBackground(DeploymentTarget target, TargetIndex index)
+    public static BackgroundRole[] GetRolesByComponent(DeploymentTarget target, TargetIndex index)
     {
-        var roles = new Role[index.Components.Length];
+        var roles = new BackgroundRole[index.Components.Length];
         foreach (var entryPoint in target.EntryPoints)
         {
             var component = index.IndexOf(entryPoint.ComponentId);
@@ -31,9 +31,9 @@ internal static class BackgroundWork
 
             var role = entryPoint.Kind switch
             {
-                EntryPointKind.Consumer or EntryPointKind.ScheduledJob or EntryPointKind.Root => Role.Purpose,
-                EntryPointKind.Declared => Role.Unknown,
-                _ => Role.Aside,
+                EntryPointKind.Consumer or EntryPointKind.ScheduledJob or EntryPointKind.Root => BackgroundRole.Essential,
+                EntryPointKind.Declared => BackgroundRole.Unknown,
+                _ => BackgroundRole.Incidental,
             };
             roles[component] = role > roles[component] ? role : roles[component];
         }

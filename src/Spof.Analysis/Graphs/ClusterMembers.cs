@@ -7,7 +7,7 @@ namespace Spof.Analysis.Graphs;
 internal sealed class ClusterMembers
 {
     private readonly TargetIndex _index;
-    private readonly Dictionary<string, string> _joinedBy = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _clusterIdByMember = new(StringComparer.Ordinal);
 
     public ClusterMembers(TargetIndex index)
     {
@@ -16,28 +16,35 @@ internal sealed class ClusterMembers
         {
             foreach (var member in dependency.Targets)
             {
-                _joinedBy.TryAdd(member, dependency.From);
+                _clusterIdByMember.TryAdd(member, dependency.From);
             }
         }
     }
 
     /// <summary>Returns the cluster that stays up without this member; null if there is none.</summary>
-    public Component? ClusterOf(Component member)
+    public Component? FindCluster(Component member)
     {
-        if (member.Id.LastIndexOf('#') is > 0 and var end && Find(member.Id[..end]) is { } workload && GoesOnByItself(workload))
+        if (
+            member.Id.LastIndexOf('#') is > 0 and var end
+            && FindComponent(member.Id[..end]) is { } workload
+            && HasAutomaticFailover(workload)
+        )
         {
             return workload;
         }
 
-        return _joinedBy.TryGetValue(member.Id, out var id) && Find(id) is { CanFail: false } cluster && GoesOnByItself(cluster)
+        return
+            _clusterIdByMember.TryGetValue(member.Id, out var id)
+            && FindComponent(id) is { CanFail: false } cluster
+            && HasAutomaticFailover(cluster)
             ? cluster
             : null;
     }
 
-    private Component? Find(string id) => _index.IndexOf(id) is >= 0 and var at ? _index.Components[at] : null;
+    private Component? FindComponent(string id) => _index.IndexOf(id) is >= 0 and var at ? _index.Components[at] : null;
 
     /// <summary>Returns false if failover is manual. Another address does not help then, because it accepts no writes.</summary>
-    private static bool GoesOnByItself(Component cluster) =>
+    private static bool HasAutomaticFailover(Component cluster) =>
         cluster.Replication is not (ReplicationStyle.None or ReplicationStyle.Unknown)
         && cluster.Failover.Kind is FailoverKind.Automatic or FailoverKind.ActiveActive;
 }

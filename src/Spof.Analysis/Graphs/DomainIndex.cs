@@ -5,8 +5,8 @@ internal sealed class DomainIndex
 {
     private readonly Dictionary<string, int> _byId = new(StringComparer.Ordinal);
     private readonly List<string> _ids = [];
-    private readonly List<DomainKind> _kinds = [];
-    private readonly int[] _parent;
+    private readonly List<FailureDomainKind> _kinds = [];
+    private readonly int[] _parents;
 
     public DomainIndex(DeploymentTarget target)
     {
@@ -25,43 +25,43 @@ internal sealed class DomainIndex
             }
         }
 
-        _parent = new int[_ids.Count];
-        Array.Fill(_parent, -1);
+        _parents = new int[_ids.Count];
+        Array.Fill(_parents, -1);
         foreach (var domain in domains)
         {
             // A parent must be of a wider kind, which rules out cycles.
             if (domain.ParentId is { } parentId && _byId.TryGetValue(parentId, out var parent) && _kinds[parent] > domain.Kind)
             {
-                _parent[_byId[domain.Id]] = parent;
+                _parents[_byId[domain.Id]] = parent;
             }
         }
     }
 
     public int Count => _ids.Count;
 
-    public string IdOf(int domain) => _ids[domain];
+    public string GetId(int domain) => _ids[domain];
 
     /// <summary>Returns the index of the enclosing domain, or -1 for an outermost domain.</summary>
-    public int ParentOf(int domain) => _parent[domain];
+    public int GetParent(int domain) => _parents[domain];
 
-    public DomainKind KindOf(int domain) => _kinds[domain];
+    public FailureDomainKind GetKind(int domain) => _kinds[domain];
 
     /// <summary>Returns the index of the domain with the specified id, or -1.</summary>
     public int IndexOf(string id) => _byId.GetValueOrDefault(id, -1);
 
     /// <summary>Returns the domain itself or its ancestor of the specified kind, or -1 if there is none.</summary>
-    public int Enclosing(int domain, DomainKind kind)
+    public int FindAncestorOrSelf(int domain, FailureDomainKind kind)
     {
         while (domain >= 0 && _kinds[domain] < kind)
         {
-            domain = _parent[domain];
+            domain = _parents[domain];
         }
 
         return domain >= 0 && _kinds[domain] == kind ? domain : -1;
     }
 
     /// <summary>Returns a flag for each domain that is true for the specified domains and all domains inside them.</summary>
-    public bool[] Within(IEnumerable<int> domains)
+    public bool[] MarkWithDescendants(IEnumerable<int> domains)
     {
         var marked = new bool[Count];
         foreach (var domain in domains)
@@ -71,16 +71,16 @@ internal sealed class DomainIndex
 
         for (var d = 0; d < marked.Length; d++)
         {
-            for (var around = _parent[d]; around >= 0 && !marked[d]; around = _parent[around])
+            for (var ancestor = _parents[d]; ancestor >= 0 && !marked[d]; ancestor = _parents[ancestor])
             {
-                marked[d] = marked[around];
+                marked[d] = marked[ancestor];
             }
         }
 
         return marked;
     }
 
-    private void AddDomain(string id, DomainKind kind)
+    private void AddDomain(string id, FailureDomainKind kind)
     {
         if (_byId.TryAdd(id, _ids.Count))
         {

@@ -7,33 +7,33 @@ namespace Spof.Analysis.Graphs;
 internal sealed class EvaluationOrder
 {
     private readonly MonotoneGraph _graph;
-    private readonly int[] _low;
-    private readonly int[] _number;
+    private readonly int[] _lowLinks;
+    private readonly int[] _visitNumbers;
 
     // Holds the vertices of completed groups from the start, and Tarjan's stack from the end.
     private readonly int[] _members;
-    private readonly List<int> _ends = [];
+    private readonly List<int> _groupEnds = [];
     private readonly int[] _path;
-    private readonly int[] _next;
-    private int _closed;
-    private int _open;
-    private int _last;
+    private readonly int[] _nextSuccessor;
+    private int _completedCount;
+    private int _stackTop;
+    private int _lastVisitNumber;
 
     public EvaluationOrder(MonotoneGraph graph, IEnumerable<int> roots)
     {
         _graph = graph;
         var vertices = graph.FunctionCount + graph.GateCount;
-        GroupOf = new int[vertices];
-        Array.Fill(GroupOf, -1);
-        _low = new int[vertices];
-        _number = new int[vertices];
+        GroupByVertex = new int[vertices];
+        Array.Fill(GroupByVertex, -1);
+        _lowLinks = new int[vertices];
+        _visitNumbers = new int[vertices];
         _members = new int[vertices];
-        _open = vertices;
+        _stackTop = vertices;
         _path = new int[vertices];
-        _next = new int[vertices];
+        _nextSuccessor = new int[vertices];
         foreach (var root in roots)
         {
-            if (_number[root] == 0)
+            if (_visitNumbers[root] == 0)
             {
                 Visit(root);
             }
@@ -41,80 +41,81 @@ internal sealed class EvaluationOrder
     }
 
     /// <summary>The group of each vertex, or -1 if no root reaches it.</summary>
-    public int[] GroupOf { get; }
+    public int[] GroupByVertex { get; }
 
-    public int GroupCount => _ends.Count;
+    public int GroupCount => _groupEnds.Count;
 
-    public ReadOnlySpan<int> Group(int group) => _members.AsSpan((group == 0 ? 0 : _ends[group - 1]).._ends[group]);
+    public ReadOnlySpan<int> GetGroupMembers(int group) =>
+        _members.AsSpan((group == 0 ? 0 : _groupEnds[group - 1]).._groupEnds[group]);
 
     private void Visit(int root)
     {
         var depth = 0;
         _path[0] = root;
-        Enter(root);
+        PushVertex(root);
         while (depth >= 0)
         {
             var vertex = _path[depth];
-            var successor = Successor(vertex, _next[vertex]++);
+            var successor = GetSuccessor(vertex, _nextSuccessor[vertex]++);
             if (successor < 0)
             {
-                if (_low[vertex] == _number[vertex])
+                if (_lowLinks[vertex] == _visitNumbers[vertex])
                 {
-                    Close(vertex);
+                    PopGroup(vertex);
                 }
 
                 depth--;
                 if (depth >= 0)
                 {
-                    _low[_path[depth]] = Math.Min(_low[_path[depth]], _low[vertex]);
+                    _lowLinks[_path[depth]] = Math.Min(_lowLinks[_path[depth]], _lowLinks[vertex]);
                 }
             }
-            else if (_number[successor] == 0)
+            else if (_visitNumbers[successor] == 0)
             {
                 _path[++depth] = successor;
-                Enter(successor);
+                PushVertex(successor);
             }
-            else if (GroupOf[successor] < 0)
+            else if (GroupByVertex[successor] < 0)
             {
-                _low[vertex] = Math.Min(_low[vertex], _number[successor]);
+                _lowLinks[vertex] = Math.Min(_lowLinks[vertex], _visitNumbers[successor]);
             }
         }
     }
 
-    private void Enter(int vertex)
+    private void PushVertex(int vertex)
     {
-        _number[vertex] = _low[vertex] = ++_last;
-        _members[--_open] = vertex;
+        _visitNumbers[vertex] = _lowLinks[vertex] = ++_lastVisitNumber;
+        _members[--_stackTop] = vertex;
     }
 
-    private void Close(int vertex)
+    private void PopGroup(int vertex)
     {
         int member;
         do
         {
-            member = _members[_open++];
-            GroupOf[member] = _ends.Count;
-            _members[_closed++] = member;
+            member = _members[_stackTop++];
+            GroupByVertex[member] = _groupEnds.Count;
+            _members[_completedCount++] = member;
         } while (member != vertex);
-        _ends.Add(_closed);
+        _groupEnds.Add(_completedCount);
     }
 
-    private int Successor(int vertex, int at)
+    private int GetSuccessor(int vertex, int position)
     {
         if (vertex >= _graph.FunctionCount)
         {
             var gate = vertex - _graph.FunctionCount;
-            at += _graph.GateChildStart[gate];
-            return at < _graph.GateChildStart[gate + 1] ? _graph.GateChild[at] : -1;
+            position += _graph.GateChildOffsets[gate];
+            return position < _graph.GateChildOffsets[gate + 1] ? _graph.GateChildFunctions[position] : -1;
         }
 
-        var need = _graph.NeedStart[vertex] + at;
-        if (need < _graph.NeedStart[vertex + 1])
+        var edge = _graph.HardEdgeOffsets[vertex] + position;
+        if (edge < _graph.HardEdgeOffsets[vertex + 1])
         {
-            return _graph.NeedChild[need];
+            return _graph.HardEdgeTargets[edge];
         }
 
-        var next = _graph.GateStart[vertex] + need - _graph.NeedStart[vertex + 1];
-        return next < _graph.GateStart[vertex + 1] ? _graph.FunctionCount + next : -1;
+        var next = _graph.GateOffsets[vertex] + edge - _graph.HardEdgeOffsets[vertex + 1];
+        return next < _graph.GateOffsets[vertex + 1] ? _graph.FunctionCount + next : -1;
     }
 }

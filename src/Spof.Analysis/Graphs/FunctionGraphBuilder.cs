@@ -5,15 +5,15 @@ internal static class FunctionGraphBuilder
 {
     /// <param name="index">The target.</param>
     /// <param name="mode">The mode to analyze.</param>
-    /// <param name="reading">Whether to assume the best or the worst case for unknown values.</param>
-    /// <param name="withSoft">True to include soft dependencies. A function that is down only with them is degraded.</param>
-    /// <param name="withUnknown">True to include dependencies of unknown strength even in the best case.</param>
+    /// <param name="analysisCase">Whether to assume the best or the worst case for unknown values.</param>
+    /// <param name="includeSoft">True to include soft dependencies. A function that is down only with them is degraded.</param>
+    /// <param name="includeUnknown">True to include dependencies of unknown strength even in the best case.</param>
     public static FunctionGraph Build(
         TargetIndex index,
-        Mode mode,
-        Reading reading,
-        bool withSoft = false,
-        bool withUnknown = false
+        OperationMode mode,
+        AnalysisCase analysisCase,
+        bool includeSoft = false,
+        bool includeUnknown = false
     )
     {
         var count = index.Components.Length;
@@ -22,7 +22,7 @@ internal static class FunctionGraphBuilder
         var componentOf = new List<int>(count);
         for (var c = 0; c < count; c++)
         {
-            redundancy[c] = Redundancy.OfComponent(index.Components[c], reading, mode);
+            redundancy[c] = Redundancy.FromComponent(index.Components[c], analysisCase, mode);
             primaryOf[c] = c;
             componentOf.Add(c);
         }
@@ -38,23 +38,23 @@ internal static class FunctionGraphBuilder
             componentOf.Add(c);
         }
 
-        var edges = new GraphEdges(componentOf.Count);
+        var edges = new GraphEdgeBuilder(componentOf.Count);
         var dependencies = index.Target.Dependencies;
         var children = new List<int>();
         for (var d = 0; d < dependencies.Length; d++)
         {
             var dependency = dependencies[d];
-            var from = index.Dependencies.From(d);
-            var isIncluded = withSoft || (withUnknown && dependency.Strength == Strength.Unknown);
-            if (from < 0 || !Counts(dependency, index.Background[from], mode, reading, isIncluded))
+            var from = index.Dependencies.GetSource(d);
+            var isIncluded = includeSoft || (includeUnknown && dependency.Strength == DependencyStrength.Unknown);
+            if (from < 0 || !ShouldInclude(dependency, index.BackgroundRoles[from], mode, analysisCase, isIncluded))
             {
                 continue;
             }
 
             // Any instance serves a reader address, and only the primary serves a writer address. Others depend on the mode.
-            var needsPrimary = NeedsPrimary(dependency, mode);
+            var needsPrimary = RequiresPrimary(dependency, mode);
             children.Clear();
-            foreach (var target in index.Dependencies.Targets(d))
+            foreach (var target in index.Dependencies.GetTargets(d))
             {
                 children.Add(needsPrimary ? primaryOf[target] : target);
             }
@@ -72,64 +72,73 @@ internal static class FunctionGraphBuilder
         {
             Index = index,
             Mode = mode,
-            Reading = reading,
+            Case = analysisCase,
             FunctionCount = componentOf.Count,
-            ComponentOf = [.. componentOf],
-            PrimaryOf = primaryOf,
+            ComponentByFunction = [.. componentOf],
+            PrimaryFunctionByComponent = primaryOf,
             Redundancy = redundancy,
-            NeedStart = edges.NeedStart,
-            NeedChild = edges.NeedChild,
-            NeedDependency = edges.NeedDependency,
-            GateStart = edges.GateStart,
-            GateThreshold = edges.GateThreshold,
-            GateDependency = edges.GateDependency,
-            GateChildStart = edges.GateChildStart,
-            GateChild = edges.GateChild,
+            HardEdgeOffsets = edges.HardEdgeOffsets,
+            HardEdgeTargets = edges.HardEdgeTargets,
+            DependencyByHardEdge = edges.DependencyByHardEdge,
+            GateOffsets = edges.GateOffsets,
+            GateThresholds = edges.GateThresholds,
+            DependencyByGate = edges.DependencyByGate,
+            GateChildOffsets = edges.GateChildOffsets,
+            GateChildFunctions = edges.GateChildFunctions,
         };
     }
 
-    private static bool Counts(Dependency dependency, BackgroundWork.Role background, Mode mode, Reading reading, bool withSoft)
+    private static bool ShouldInclude(
+        Dependency dependency,
+        BackgroundWork.BackgroundRole background,
+        OperationMode mode,
+        AnalysisCase analysisCase,
+        bool includeSoft
+    )
     {
-        var unfavourable = reading == Reading.Unfavourable;
+        var isWorstCase = analysisCase == AnalysisCase.WorstCase;
         var isStrong = dependency.Strength switch
         {
-            Strength.Hard => true,
-            Strength.Unknown => unfavourable || withSoft,
-            _ => withSoft,
+            DependencyStrength.Hard => true,
+            DependencyStrength.Unknown => isWorstCase || includeSoft,
+            _ => includeSoft,
         };
         if (!isStrong)
         {
             return false;
         }
 
-        if (mode == Mode.Start)
+        if (mode == OperationMode.Start)
         {
-            return (dependency.Phase & (Phase.Startup | Phase.Request)) != 0;
+            return (dependency.Phase & (UsagePhases.Startup | UsagePhases.Request)) != 0;
         }
 
-        var access = mode == Mode.Read ? Access.Read : Access.Write;
+        var access = mode == OperationMode.Read ? AccessModes.Read : AccessModes.Write;
         if ((dependency.Access & access) == 0)
         {
             return false;
         }
 
-        return (dependency.Phase & Phase.Request) != 0
+        return (dependency.Phase & UsagePhases.Request) != 0
             || (
-                (dependency.Phase & Phase.Background) != 0
-                && (background == BackgroundWork.Role.Purpose || (background == BackgroundWork.Role.Unknown && unfavourable))
+                (dependency.Phase & UsagePhases.Background) != 0
+                && (
+                    background == BackgroundWork.BackgroundRole.Essential
+                    || (background == BackgroundWork.BackgroundRole.Unknown && isWorstCase)
+                )
             );
     }
 
-    private static bool NeedsPrimary(Dependency dependency, Mode mode) =>
+    private static bool RequiresPrimary(Dependency dependency, OperationMode mode) =>
         dependency.Reaches switch
         {
-            Access.Write => true,
-            Access.Read => false,
+            AccessModes.Write => true,
+            AccessModes.Read => false,
             _ => mode switch
             {
-                Mode.Read => false,
-                Mode.Write => true,
-                _ => (dependency.Access & Access.Write) != 0,
+                OperationMode.Read => false,
+                OperationMode.Write => true,
+                _ => (dependency.Access & AccessModes.Write) != 0,
             },
         };
 }

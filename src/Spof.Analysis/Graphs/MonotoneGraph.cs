@@ -8,33 +8,35 @@ internal class MonotoneGraph
 {
     public required int FunctionCount { get; init; }
 
-    /// <summary>The offsets into <see cref="NeedChild"/>. The edges of function f range from entry f to entry f + 1.</summary>
-    public required int[] NeedStart { get; init; }
+    /// <summary>The offsets into <see cref="HardEdgeTargets"/>. The edges of function f range from entry f to entry f + 1.</summary>
+    public required int[] HardEdgeOffsets { get; init; }
 
-    public required int[] NeedChild { get; init; }
+    public required int[] HardEdgeTargets { get; init; }
 
     /// <summary>The index of each function's first gate. The gates of function f range from entry f to entry f + 1.</summary>
-    public required int[] GateStart { get; init; }
+    public required int[] GateOffsets { get; init; }
 
     /// <summary>The number of children that must be down for each gate to fail.</summary>
-    public required int[] GateThreshold { get; init; }
+    public required int[] GateThresholds { get; init; }
 
-    public required int[] GateChildStart { get; init; }
+    public required int[] GateChildOffsets { get; init; }
 
-    public required int[] GateChild { get; init; }
+    public required int[] GateChildFunctions { get; init; }
 
-    public int GateCount => GateThreshold.Length;
+    public int GateCount => GateThresholds.Length;
 
-    public ReadOnlySpan<int> Needs(int function) => NeedChild.AsSpan(NeedStart[function]..NeedStart[function + 1]);
+    public ReadOnlySpan<int> GetRequiredFunctions(int function) =>
+        HardEdgeTargets.AsSpan(HardEdgeOffsets[function]..HardEdgeOffsets[function + 1]);
 
-    public ReadOnlySpan<int> GateChildren(int gate) => GateChild.AsSpan(GateChildStart[gate]..GateChildStart[gate + 1]);
+    public ReadOnlySpan<int> GetGateChildren(int gate) =>
+        GateChildFunctions.AsSpan(GateChildOffsets[gate]..GateChildOffsets[gate + 1]);
 
     /// <summary>Returns true if the other graph has the same edges and gates, so that both can share one result.</summary>
     public bool HasSameStructureAs(MonotoneGraph other) =>
-        NeedChild.AsSpan().SequenceEqual(other.NeedChild)
-        && NeedStart.AsSpan().SequenceEqual(other.NeedStart)
-        && GateStart.AsSpan().SequenceEqual(other.GateStart)
-        && GateThreshold.AsSpan().SequenceEqual(other.GateThreshold)
-        && GateChildStart.AsSpan().SequenceEqual(other.GateChildStart)
-        && GateChild.AsSpan().SequenceEqual(other.GateChild);
+        HardEdgeTargets.AsSpan().SequenceEqual(other.HardEdgeTargets)
+        && HardEdgeOffsets.AsSpan().SequenceEqual(other.HardEdgeOffsets)
+        && GateOffsets.AsSpan().SequenceEqual(other.GateOffsets)
+        && GateThresholds.AsSpan().SequenceEqual(other.GateThresholds)
+        && GateChildOffsets.AsSpan().SequenceEqual(other.GateChildOffsets)
+        && GateChildFunctions.AsSpan().SequenceEqual(other.GateChildFunctions);
 }

@@ -4,8 +4,8 @@ namespace Spof.Analysis.Graphs;
 internal sealed class TargetIndex
 {
     private readonly Dictionary<string, int> _componentByName;
-    private readonly List<int>?[] _inDomain;
-    private readonly Lazy<bool> _writesAsItReads;
+    private readonly List<int>?[] _componentsByDomain;
+    private readonly Lazy<bool> _areReadAndWriteEquivalent;
     private ServiceMap? _services;
 
     /// <param name="target">The target.</param>
@@ -13,12 +13,12 @@ internal sealed class TargetIndex
     public TargetIndex(DeploymentTarget target, DomainIndex? domains = null)
     {
         Target = target;
-        _writesAsItReads = new Lazy<bool>(() =>
-            AsksTheSame(Reading.Favourable)
-            && AsksTheSame(Reading.Unfavourable)
-            && AsksTheSame(Reading.Favourable, withSoft: true)
+        _areReadAndWriteEquivalent = new Lazy<bool>(() =>
+            AreReadAndWriteGraphsEquivalent(AnalysisCase.BestCase)
+            && AreReadAndWriteGraphsEquivalent(AnalysisCase.WorstCase)
+            && AreReadAndWriteGraphsEquivalent(AnalysisCase.BestCase, includeSoft: true)
         );
-        var jobs = Jobs(target);
+        var jobs = FindJobOnlyComponents(target);
         Components =
         [
             .. target
@@ -40,19 +40,19 @@ internal sealed class TargetIndex
         }
 
         Domains = domains ?? new DomainIndex(target);
-        Shares = [.. Components.Select(c => new PlacementShares(c, Domains))];
-        Background = BackgroundWork.RolesInBackground(target, this);
-        Dependencies = new DependencyEnds(target, this);
-        _inDomain = new List<int>?[Domains.Count];
+        Distributions = [.. Components.Select(c => new InstanceDistribution(c, Domains))];
+        BackgroundRoles = BackgroundWork.GetRolesByComponent(target, this);
+        Dependencies = new DependencyIndexTable(target, this);
+        _componentsByDomain = new List<int>?[Domains.Count];
         for (var c = 0; c < Components.Length; c++)
         {
-            for (var kind = DomainKind.Host; kind <= DomainKind.Provider; kind++)
+            for (var kind = FailureDomainKind.Host; kind <= FailureDomainKind.Provider; kind++)
             {
-                foreach (var layout in Shares[c].Layouts(kind))
+                foreach (var layout in Distributions[c].GetLayouts(kind))
                 {
                     foreach (var domain in layout.Domains)
                     {
-                        Place(c, domain);
+                        AddToDomain(c, domain);
                     }
                 }
             }
@@ -68,21 +68,21 @@ internal sealed class TargetIndex
     public DomainIndex Domains { get; }
 
     /// <summary>The distribution of each component's instances over domains.</summary>
-    public PlacementShares[] Shares { get; }
+    public InstanceDistribution[] Distributions { get; }
 
     /// <summary>The role that background work has for the entry points of each component.</summary>
-    public BackgroundWork.Role[] Background { get; }
+    public BackgroundWork.BackgroundRole[] BackgroundRoles { get; }
 
-    public DependencyEnds Dependencies { get; }
+    public DependencyIndexTable Dependencies { get; }
 
     /// <summary>
     /// True if the read and write graphs are equivalent in both the best and the worst case, so that they can share results. That
     /// holds when no store has a distinct primary and no dependency is limited to one mode.
     /// </summary>
-    public bool WritesAsItReads => _writesAsItReads.Value;
+    public bool AreReadAndWriteEquivalent => _areReadAndWriteEquivalent.Value;
 
     /// <summary>Returns the indexes of the components with instances in a domain, in ascending order.</summary>
-    public IReadOnlyList<int> ComponentsIn(int domain) => _inDomain[domain] ?? (IReadOnlyList<int>)[];
+    public IReadOnlyList<int> GetComponentsInDomain(int domain) => _componentsByDomain[domain] ?? (IReadOnlyList<int>)[];
 
     /// <summary>Returns the index of the component with the specified id or alias, or -1.</summary>
     public int IndexOf(string id) => _componentByName.GetValueOrDefault(id, -1);
@@ -91,7 +91,7 @@ internal sealed class TargetIndex
     /// Returns the ids of components whose entry points are all scheduled jobs. Each run starts a new instance on any host, so
     /// the failure of an instance does not take down the job.
     /// </summary>
-    private static HashSet<string> Jobs(DeploymentTarget target)
+    private static HashSet<string> FindJobOnlyComponents(DeploymentTarget target)
     {
         var entryPoints = target.EntryPoints;
         var jobs = entryPoints
@@ -102,14 +102,14 @@ internal sealed class TargetIndex
         return jobs;
     }
 
-    private bool AsksTheSame(Reading reading, bool withSoft = false) =>
+    private bool AreReadAndWriteGraphsEquivalent(AnalysisCase analysisCase, bool includeSoft = false) =>
         FunctionGraphBuilder
-            .Build(this, Mode.Write, reading, withSoft)
-            .AsksTheSameAs(FunctionGraphBuilder.Build(this, Mode.Read, reading, withSoft));
+            .Build(this, OperationMode.Write, analysisCase, includeSoft)
+            .IsEquivalentTo(FunctionGraphBuilder.Build(this, OperationMode.Read, analysisCase, includeSoft));
 
-    private void Place(int component, int domain)
+    private void AddToDomain(int component, int domain)
     {
-        var components = _inDomain[domain] ??= [];
+        var components = _componentsByDomain[domain] ??= [];
         if (components.Count == 0 || components[^1] != component)
         {
             components.Add(component);

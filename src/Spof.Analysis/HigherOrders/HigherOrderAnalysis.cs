@@ -13,7 +13,7 @@ namespace Spof.Analysis.HigherOrders;
 internal static class HigherOrderAnalysis
 {
     /// <summary>The maximum number of cut sets of order three or higher that are listed for one entry point and mode.</summary>
-    public const int Listed = 100;
+    public const int MaxListedCutSets = 100;
 
     /// <summary>The maximum number of diagram nodes (about 30 bytes each) before the analysis of an entry point stops.</summary>
     private const int NodeLimit = 1 << 21;
@@ -22,14 +22,14 @@ internal static class HigherOrderAnalysis
     /// <param name="maxOrder">The maximum number of failures in a cut set. The result is empty for 2 or less.</param>
     /// <param name="cancellation">Cancels the analysis.</param>
     public static ImmutableArray<HigherOrderCutSets> CountCutSets(
-        Dictionary<Mode, SolvedMode> solutions,
+        Dictionary<OperationMode, ModeSolutionPair> solutions,
         int maxOrder,
         CancellationToken cancellation
-    ) => maxOrder <= 2 ? [] : [.. Modes.Serving.SelectMany(m => OfMode(solutions[m].Favourable, m, maxOrder, cancellation))];
+    ) => maxOrder <= 2 ? [] : [.. Modes.Serving.SelectMany(m => AnalyzeMode(solutions[m].Optimistic, m, maxOrder, cancellation))];
 
-    private static IEnumerable<HigherOrderCutSets> OfMode(
+    private static IEnumerable<HigherOrderCutSets> AnalyzeMode(
         ModeSolution solution,
-        Mode mode,
+        OperationMode mode,
         int maxOrder,
         CancellationToken cancellation
     )
@@ -38,7 +38,7 @@ internal static class HigherOrderAnalysis
         SystemTree tree;
         try
         {
-            tree = SystemTree.FromGraph(solution.Graph, EventScope.Instances).Where(e => e.Failure.Count <= maxOrder);
+            tree = SystemTree.FromGraph(solution.Graph, EventScope.Instances).FilterEvents(e => e.Failure.Count <= maxOrder);
         }
         catch (SystemTreeException problem)
         {
@@ -51,28 +51,28 @@ internal static class HigherOrderAnalysis
         }
 
         // Entry points with the same top event share their cut sets, but each has its own witnesses.
-        var solved = new Dictionary<int, (FaultTreeSolution Solution, UnitTree Tree)>();
-        var witnesses = new InstanceWitnesses(solution);
+        var solved = new Dictionary<int, (FaultTreeSolution Solution, UnitFailureTree Tree)>();
+        var witnesses = new InstanceFailureTracer(solution);
         return entryPoints.Select(
             (entryPoint, e) =>
             {
-                if (!solved.TryGetValue(tree.TopOf(e), out var answer))
+                if (!solved.TryGetValue(tree.GetTopNode(e), out var answer))
                 {
-                    var units = UnitTree.FromEntryPoint(tree.Below(e));
+                    var units = UnitFailureTree.FromEntryPoint(tree.GetEntryPointTree(e));
                     var options = new FaultTreeOptions
                     {
                         MaxOrder = maxOrder,
-                        Probability = false,
+                        ShouldComputeProbability = false,
                         NodeLimit = NodeLimit,
                     };
-                    solved.Add(tree.TopOf(e), answer = (FaultTreeSolution.Solve(units.Tree, options, cancellation), units));
+                    solved.Add(tree.GetTopNode(e), answer = (FaultTreeSolution.Solve(units.Tree, options, cancellation), units));
                 }
 
                 var result = new HigherOrderCutSets
                 {
                     EntryPointId = entryPoint.Id,
                     Mode = mode,
-                    WhyNotComputed = answer.Solution.WhyNoCutSets,
+                    WhyNotComputed = answer.Solution.MissingCutSetsReason,
                     Counts = [],
                     CutSets = [],
                 };
@@ -83,22 +83,27 @@ internal static class HigherOrderAnalysis
 
                 return result with
                 {
-                    Counts = [.. Enumerable.Range(1, maxOrder).Select(o => new CutSetCount(o, CountOf(sets, o)))],
+                    Counts = [.. Enumerable.Range(1, maxOrder).Select(o => new CutSetCount(o, CountCutSetsOfOrder(sets, o)))],
                     CutSets =
                     [
                         .. Enumerable
                             .Range(3, maxOrder - 2)
-                            .SelectMany(sets.OfOrder)
-                            .Take(Listed)
-                            .Select(s => answer.Tree.Failures(s))
-                            .Select(failures => new CutSet(failures, Verdict.Certain, witnesses.WitnessesOfLoss(failures, e), []))
-                            .Order(CutSetOrder.Instance),
+                            .SelectMany(sets.EnumerateByOrder)
+                            .Take(MaxListedCutSets)
+                            .Select(s => answer.Tree.ToFailureEvents(s))
+                            .Select(failures => new CutSet(
+                                failures,
+                                OutageCertainty.Certain,
+                                witnesses.FindWitness(failures, e),
+                                []
+                            ))
+                            .Order(CutSetComparer.Instance),
                     ],
                 };
             }
         );
     }
 
-    private static ulong CountOf(MinimalCutSets sets, int order) =>
+    private static ulong CountCutSetsOfOrder(MinimalCutSets sets, int order) =>
         order < sets.CountByOrder.Length ? (ulong)BigInteger.Min(sets.CountByOrder[order], ulong.MaxValue) : 0;
 }

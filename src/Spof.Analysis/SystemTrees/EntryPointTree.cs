@@ -14,7 +14,7 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
             Tree.TopName,
             [.. Tree.Events.Select((e, i) => e with { Probability = probabilities[i] })],
             Tree.Gates,
-            Tree.Top
+            Tree.TopNode
         );
 
     /// <summary>Returns true if the other tree has the same events and gates.</summary>
@@ -29,15 +29,15 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
     /// <summary>Creates the tree below a node of a gate table.</summary>
     internal static EntryPointTree FromGates(GateTable gates, int top, string name)
     {
-        if (top <= GateTable.Always)
+        if (top <= GateTable.AlwaysFails)
         {
-            return new(new FaultTree(name, name, [], [new Gate(name, top == GateTable.Always ? 0 : 1, [])], 0), []);
+            return new(new FaultTree(name, name, [], [new FaultTreeGate(name, top == GateTable.AlwaysFails ? 0 : 1, [])], 0), []);
         }
 
-        var (events, tree, _) = gates.Number([top]);
+        var (events, tree, _) = gates.RenumberForFaultTree([top]);
 
         // The top event must be a gate, even if it consists of one basic event.
-        tree = tree.IsEmpty ? [new Gate(name, 1, [0])] : tree.SetItem(tree.Length - 1, tree[^1] with { Name = name });
+        tree = tree.IsEmpty ? [new FaultTreeGate(name, 1, [0])] : tree.SetItem(tree.Length - 1, tree[^1] with { Name = name });
         return new(
             new FaultTree(
                 name,

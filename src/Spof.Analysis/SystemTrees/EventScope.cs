@@ -15,18 +15,18 @@ internal enum EventScope
     /// <summary>
     /// Whole-component failures and failed failovers. They count for availability but do not appear in cut sets.
     /// </summary>
-    OnDemand = 16,
-    Everything = Instances | Hosts | Zones | Regions | OnDemand,
+    AvailabilityOnly = 16,
+    Everything = Instances | Hosts | Zones | Regions | AvailabilityOnly,
 }
 
-internal static class EventScopes
+internal static class EventScopeExtensions
 {
-    public static bool Holds(this EventScope scope, DomainKind kind) =>
+    public static bool Includes(this EventScope scope, FailureDomainKind kind) =>
         kind switch
         {
-            DomainKind.Host => (scope & EventScope.Hosts) != 0,
-            DomainKind.Zone => (scope & EventScope.Zones) != 0,
-            DomainKind.Region => (scope & EventScope.Regions) != 0,
+            FailureDomainKind.Host => (scope & EventScope.Hosts) != 0,
+            FailureDomainKind.Zone => (scope & EventScope.Zones) != 0,
+            FailureDomainKind.Region => (scope & EventScope.Regions) != 0,
             _ => false,
         };
 }

@@ -11,14 +11,14 @@ namespace Spof.Analysis.SystemTrees;
 internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
 {
     /// <summary>The node that never fails.</summary>
-    public const int Never = 0;
+    public const int NeverFails = 0;
 
     /// <summary>The node that always fails.</summary>
-    public const int Always = 1;
+    public const int AlwaysFails = 1;
 
     private readonly List<Node> _nodes = [new(0, [], null), new(0, [], null)];
     private readonly Dictionary<GateKey, int> _gates = [];
-    private readonly Dictionary<SystemEvent, int> _numberOf = [];
+    private readonly Dictionary<SystemEvent, int> _nodeByEvent = [];
     private readonly List<SystemEvent> _events = [];
     private readonly Dictionary<int, string> _names = [];
 
@@ -28,83 +28,83 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
     public IReadOnlyList<SystemEvent> Events => _events;
 
     /// <summary>Returns the node of an event, and adds it if it is new.</summary>
-    public int Event(SystemEvent e)
+    public int GetOrAddEvent(SystemEvent e)
     {
         if (canHappen?.Invoke(e) == false)
         {
-            return Never;
+            return NeverFails;
         }
 
-        if (!_numberOf.TryGetValue(e, out var node))
+        if (!_nodeByEvent.TryGetValue(e, out var node))
         {
             node = AddNode(new Node(0, [], e));
-            _numberOf.Add(e, node);
+            _nodeByEvent.Add(e, node);
             _events.Add(e);
         }
 
         return node;
     }
 
-    public int Or(params IEnumerable<int> children) => AtLeast(1, children);
+    public int GetOrAddOrGate(params IEnumerable<int> children) => GetOrAddThresholdGate(1, children);
 
-    public int And(params IEnumerable<int> children)
+    public int GetOrAddAndGate(params IEnumerable<int> children)
     {
-        var all = Distinct(children);
-        return AtLeast(all.Count, all);
+        var all = SortAndDeduplicate(children);
+        return GetOrAddThresholdGate(all.Count, all);
     }
 
     /// <summary>Returns a node that fails when at least <paramref name="threshold"/> children fail. Duplicates count.</summary>
-    public int AtLeast(int threshold, params IEnumerable<int> children)
+    public int GetOrAddThresholdGate(int threshold, params IEnumerable<int> children)
     {
-        var open = new List<int>();
+        var nonConstant = new List<int>();
         foreach (var child in children)
         {
-            if (child == Always)
+            if (child == AlwaysFails)
             {
                 threshold--;
             }
-            else if (child != Never)
+            else if (child != NeverFails)
             {
-                open.Add(child);
+                nonConstant.Add(child);
             }
         }
 
-        if (threshold <= 0 || threshold > open.Count)
+        if (threshold <= 0 || threshold > nonConstant.Count)
         {
-            return threshold <= 0 ? Always : Never;
+            return threshold <= 0 ? AlwaysFails : NeverFails;
         }
 
-        if (threshold == 1 || threshold == open.Count)
+        if (threshold == 1 || threshold == nonConstant.Count)
         {
             // Duplicate children have no effect on OR and AND gates.
             var isOr = threshold == 1;
-            open = Distinct(open);
-            threshold = isOr ? 1 : open.Count;
+            nonConstant = SortAndDeduplicate(nonConstant);
+            threshold = isOr ? 1 : nonConstant.Count;
         }
         else
         {
-            open.Sort();
+            nonConstant.Sort();
         }
 
-        return open.Count == 1 ? open[0] : Gate(threshold, [.. open]);
+        return nonConstant.Count == 1 ? nonConstant[0] : GetOrAddGate(threshold, [.. nonConstant]);
     }
 
     /// <summary>Sets the name of a node, unless it already has one.</summary>
-    public void Name(int node, string name)
+    public void SetName(int node, string name)
     {
-        if (node > Always)
+        if (node > AlwaysFails)
         {
             _names.TryAdd(node, name);
         }
     }
 
-    public string? NameOf(int node) => _names.GetValueOrDefault(node);
+    public string? GetName(int node) => _names.GetValueOrDefault(node);
 
     /// <summary>Returns the nodes and their descendants, with children before their parents. Constants are omitted.</summary>
-    public List<int> Below(params IEnumerable<int> tops)
+    public List<int> GetDescendantsAndSelf(params IEnumerable<int> tops)
     {
         var below = new List<int>();
-        var isSeen = new HashSet<int> { Never, Always };
+        var isSeen = new HashSet<int> { NeverFails, AlwaysFails };
         foreach (var top in tops)
         {
             if (isSeen.Add(top))
@@ -132,30 +132,34 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
     /// <returns>The new nodes, in the order of <paramref name="tops"/>.</returns>
     public int[] CopyTo(GateTable other, IReadOnlyList<int> tops, Func<int, bool> isKept)
     {
-        var moved = new Dictionary<int, int> { [Never] = Never, [Always] = Always };
-        foreach (var node in Below(tops))
+        var moved = new Dictionary<int, int> { [NeverFails] = NeverFails, [AlwaysFails] = AlwaysFails };
+        foreach (var node in GetDescendantsAndSelf(tops))
         {
-            var copy = isKept(node) ? CopyNode(_nodes[node]) : Never;
+            var copy = isKept(node) ? CopyNode(_nodes[node]) : NeverFails;
             moved.Add(node, copy);
             if (_names.TryGetValue(node, out var name))
             {
-                other.Name(copy, name);
+                other.SetName(copy, name);
             }
         }
 
         return [.. tops.Select(t => moved[t])];
 
         int CopyNode(Node node) =>
-            node.Event is null ? other.AtLeast(node.Threshold, node.Children.Select(c => moved[c])) : other.Event(node.Event);
+            node.Event is null
+                ? other.GetOrAddThresholdGate(node.Threshold, node.Children.Select(c => moved[c]))
+                : other.GetOrAddEvent(node.Event);
     }
 
     /// <summary>Renumbers the nodes and their descendants for a fault tree, with events before gates.</summary>
     /// <returns>The events, the gates, and the new number of each node.</returns>
-    public (ImmutableArray<SystemEvent> Events, ImmutableArray<Gate> Gates, Dictionary<int, int> NumberOf) Number(
-        IReadOnlyList<int> tops
-    )
+    public (
+        ImmutableArray<SystemEvent> Events,
+        ImmutableArray<FaultTreeGate> Gates,
+        Dictionary<int, int> NumberOf
+    ) RenumberForFaultTree(IReadOnlyList<int> tops)
     {
-        var below = Below(tops);
+        var below = GetDescendantsAndSelf(tops);
         var events = below.FindAll(n => _nodes[n].Event is not null);
         var gates = below.FindAll(n => _nodes[n].Event is null);
         var numberOf = new Dictionary<int, int>(below.Count);
@@ -164,8 +168,8 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         return (
             [.. events.ConvertAll(n => _nodes[n].Event!)],
             [
-                .. gates.ConvertAll(n => new Gate(
-                    NameOf(n) ?? FormattableString.Invariant($"gate-{numberOf[n]}"),
+                .. gates.ConvertAll(n => new FaultTreeGate(
+                    GetName(n) ?? FormattableString.Invariant($"gate-{numberOf[n]}"),
                     _nodes[n].Threshold,
                     ImmutableArray.CreateRange(_nodes[n].Children, c => numberOf[c])
                 )),
@@ -174,7 +178,7 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         );
     }
 
-    private static List<int> Distinct(IEnumerable<int> children)
+    private static List<int> SortAndDeduplicate(IEnumerable<int> children)
     {
         var sorted = children.ToList();
         sorted.Sort();
@@ -191,7 +195,7 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         return sorted;
     }
 
-    private int Gate(int threshold, ImmutableArray<int> children)
+    private int GetOrAddGate(int threshold, ImmutableArray<int> children)
     {
         var key = new GateKey(threshold, children);
         if (!_gates.TryGetValue(key, out var node))

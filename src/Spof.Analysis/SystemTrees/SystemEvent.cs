@@ -15,47 +15,58 @@ internal enum SystemEventKind
     UnnamedDomain,
 
     /// <summary>The component fails as a whole, independently of its instances.</summary>
-    Whole,
+    WholeComponent,
 
     /// <summary>The automatic failover to a standby fails.</summary>
-    NoTakeover,
+    FailedFailover,
 }
 
 /// <summary>Represents a basic event in the fault tree of a system. Callers supply its probability separately.</summary>
 /// <param name="Kind">The kind of the event.</param>
 /// <param name="Failure">The failure as it appears in cut sets. Its count is added to the order of a cut set.</param>
-/// <param name="Place">The index of the component or of the named domain.</param>
-/// <param name="Rung">
+/// <param name="NodeIndex">The index of the component or of the named domain.</param>
+/// <param name="InstanceStep">
 /// For <see cref="SystemEventKind.Instances"/>, the number of failed instances and the size of the pool.
 /// </param>
-internal sealed record SystemEvent(SystemEventKind Kind, FailureEvent Failure, int Place, Rung Rung = default)
+internal sealed record SystemEvent(
+    SystemEventKind Kind,
+    FailureEvent Failure,
+    int NodeIndex,
+    InstanceFailureStep InstanceStep = default
+)
 {
     /// <summary>Omits the strings, because events are looked up often and the index distinguishes most of them.</summary>
-    public override int GetHashCode() => HashCode.Combine(Kind, Place, Failure.Class, Rung);
+    public override int GetHashCode() => HashCode.Combine(Kind, NodeIndex, Failure.Class, InstanceStep);
 
     /// <summary>The display name, which is unique within a tree.</summary>
     public string Name =>
         Kind switch
         {
-            SystemEventKind.Instances when Rung.Pool > 1 => FormattableString.Invariant(
-                $"{Failure.NodeId}: {Rung.Lost} of {Rung.Pool}"
+            SystemEventKind.Instances when InstanceStep.PoolSize > 1 => FormattableString.Invariant(
+                $"{Failure.NodeId}: {InstanceStep.FailedCount} of {InstanceStep.PoolSize}"
             ),
             SystemEventKind.Primary => Failure.NodeId + ": primary",
             SystemEventKind.UnnamedDomain => $"{Failure.NodeId}: its {Failure.Class.ToString().ToLowerInvariant()}",
-            SystemEventKind.Whole => Failure.NodeId + ": as a whole",
-            SystemEventKind.NoTakeover => Failure.NodeId + ": no takeover",
+            SystemEventKind.WholeComponent => Failure.NodeId + ": as a whole",
+            SystemEventKind.FailedFailover => Failure.NodeId + ": no takeover",
             _ => Failure.NodeId,
         };
 }
 
 /// <summary>
-/// Represents "at least <paramref name="Lost"/> instances of a pool fail". Domain failures reduce both numbers, so a component
+/// Represents "at least <paramref name="FailedCount"/> instances of a pool fail". Domain failures reduce both numbers, so a component
 /// has one step for each number of instances that can fail with domains. Each step is implied by the previous one. To keep basic
 /// events independent, a step represents only the probability that it adds to the previous step.
 /// </summary>
-/// <param name="Lost">The number of instances that must fail.</param>
-/// <param name="Pool">The number of instances in the pool.</param>
-/// <param name="WithPrimary">True if the primary must also fail. The step then adds to the one with one more failure.</param>
-/// <param name="LostBefore">The number of instances that must fail in the previous step; 0 for the first step.</param>
-/// <param name="PoolBefore">The pool size of the previous step.</param>
-internal readonly record struct Rung(int Lost, int Pool, bool WithPrimary = false, int LostBefore = 0, int PoolBefore = 0);
+/// <param name="FailedCount">The number of instances that must fail.</param>
+/// <param name="PoolSize">The number of instances in the pool.</param>
+/// <param name="IsAfterPrimaryFailure">True if the primary must also fail. The step then adds to the one with one more failure.</param>
+/// <param name="PreviousFailedCount">The number of instances that must fail in the previous step; 0 for the first step.</param>
+/// <param name="PreviousPoolSize">The pool size of the previous step.</param>
+internal readonly record struct InstanceFailureStep(
+    int FailedCount,
+    int PoolSize,
+    bool IsAfterPrimaryFailure = false,
+    int PreviousFailedCount = 0,
+    int PreviousPoolSize = 0
+);

@@ -27,24 +27,29 @@ internal sealed class SystemTree
     public static SystemTree FromGraph(FunctionGraph graph, EventScope scope, Func<SystemEvent, bool>? canHappen = null)
     {
         var gates = new GateTable(canHappen);
-        int[] asked = [.. graph.Index.Target.EntryPoints.Select(graph.EntryFunction)];
-        var functions = new FunctionNodes(graph, gates, scope, new EvaluationOrder(graph, asked.Where(f => f >= 0)));
-        return new SystemTree(gates, [.. asked.Select(f => f < 0 ? GateTable.Never : functions.NodeOfFunction(f))]);
+        int[] entryFunctions = [.. graph.Index.Target.EntryPoints.Select(graph.GetEntryPointFunction)];
+        var functions = new FunctionFailureNodes(
+            graph,
+            gates,
+            scope,
+            new EvaluationOrder(graph, entryFunctions.Where(f => f >= 0))
+        );
+        return new SystemTree(gates, [.. entryFunctions.Select(f => f < 0 ? GateTable.NeverFails : functions.GetNode(f))]);
     }
 
     /// <summary>Returns the top node of an entry point. Entry points that always fail together share one node.</summary>
-    public int TopOf(int entryPoint) => _tops[entryPoint];
+    public int GetTopNode(int entryPoint) => _tops[entryPoint];
 
     /// <summary>Returns the tree in which only the events that match the predicate can occur.</summary>
-    public SystemTree Where(Func<SystemEvent, bool> canHappen) =>
-        Events.All(canHappen) ? this : WhereNode(n => _gates[n].Event is not { } e || canHappen(e));
+    public SystemTree FilterEvents(Func<SystemEvent, bool> canHappen) =>
+        Events.All(canHappen) ? this : FilterNodes(n => _gates[n].Event is not { } e || canHappen(e));
 
-    /// <summary>Returns the tree without gates whose probability is negligible. See <see cref="UnseenGates"/>.</summary>
-    /// <param name="most">Returns an upper bound for the probability of an event.</param>
-    public SystemTree WithoutUnseen(Func<SystemEvent, double> most)
+    /// <summary>Returns the tree without gates whose probability is negligible. See <see cref="NegligibleGateFinder"/>.</summary>
+    /// <param name="getMaxProbability">Returns an upper bound for the probability of an event.</param>
+    public SystemTree WithoutNegligibleGates(Func<SystemEvent, double> getMaxProbability)
     {
-        var unseen = UnseenGates.GatesNotSeen(_gates, _tops, most);
-        return unseen.Count == 0 ? this : WhereNode(n => !unseen.Contains(n));
+        var negligible = NegligibleGateFinder.FindNegligibleNodes(_gates, _tops, getMaxProbability);
+        return negligible.Count == 0 ? this : FilterNodes(n => !negligible.Contains(n));
     }
 
     /// <summary>Copies the tree to another table, which can hold other modes of the same system.</summary>
@@ -55,39 +60,39 @@ internal sealed class SystemTree
     /// Returns the tree of one entry point. Events that take it down alone are moved directly below the top and removed from the
     /// rest of the tree, which then mostly splits into small independent modules.
     /// </summary>
-    public EntryPointTree Below(int entryPoint)
+    public EntryPointTree GetEntryPointTree(int entryPoint)
     {
         var (gates, top) = (_gates, _tops[entryPoint]);
-        var name = gates.NameOf(top) ?? "down";
-        var alone = new List<SystemEvent>();
-        while (EventsOfOrs(gates, top) is { Count: > 0 } found)
+        var name = gates.GetName(top) ?? "down";
+        var singleFailures = new List<SystemEvent>();
+        while (FindEventsBelowOrGates(gates, top) is { Count: > 0 } found)
         {
-            alone.AddRange(found.Select(n => gates[n].Event!));
+            singleFailures.AddRange(found.Select(n => gates[n].Event!));
             var rest = new GateTable();
             (top, gates) = (gates.CopyTo(rest, [top], n => !found.Contains(n))[0], rest);
         }
 
-        if (alone.Count > 0)
+        if (singleFailures.Count > 0)
         {
-            top = gates.Or(alone.Select(gates.Event).Append(top));
+            top = gates.GetOrAddOrGate(singleFailures.Select(gates.GetOrAddEvent).Append(top));
         }
 
         return EntryPointTree.FromGates(gates, top, name);
     }
 
-    private SystemTree WhereNode(Func<int, bool> canHappen)
+    private SystemTree FilterNodes(Func<int, bool> canHappen)
     {
         var gates = new GateTable();
         return new SystemTree(gates, _gates.CopyTo(gates, _tops, canHappen));
     }
 
     /// <summary>Returns the events that are connected to the top through OR gates only.</summary>
-    private static HashSet<int> EventsOfOrs(GateTable gates, int top)
+    private static HashSet<int> FindEventsBelowOrGates(GateTable gates, int top)
     {
         var found = new HashSet<int>();
         var seen = new HashSet<int> { top };
-        var open = new Stack<int>([top]);
-        while (open.TryPop(out var node))
+        var pending = new Stack<int>([top]);
+        while (pending.TryPop(out var node))
         {
             if (gates[node].Event is not null)
             {
@@ -97,7 +102,7 @@ internal sealed class SystemTree
             {
                 foreach (var child in gates[node].Children.Where(seen.Add))
                 {
-                    open.Push(child);
+                    pending.Push(child);
                 }
             }
         }

@@ -9,7 +9,7 @@ namespace Spof.Code.Caching;
 /// </summary>
 internal static class CacheEntry
 {
-    private const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const UnixFileMode OwnerOnlyMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <returns>The content, or null if the checksum or the permissions of the file are invalid.</returns>
     /// <exception cref="IOException">There is no such file, or it cannot be read.</exception>
@@ -17,7 +17,7 @@ internal static class CacheEntry
     public static Stream? Open(string path, string key)
     {
         using var file = File.OpenRead(path);
-        if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(file.SafeFileHandle) & ~Owner) != 0)
+        if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(file.SafeFileHandle) & ~OwnerOnlyMode) != 0)
         {
             return null;
         }
@@ -30,20 +30,20 @@ internal static class CacheEntry
             return null;
         }
 
-        var isIntact = Checksum(key, bytes.AsSpan(HashSize)).AsSpan().SequenceEqual(bytes.AsSpan(0, HashSize));
+        var isIntact = ComputeChecksum(key, bytes.AsSpan(HashSize)).AsSpan().SequenceEqual(bytes.AsSpan(0, HashSize));
         return isIntact ? new MemoryStream(bytes, HashSize, bytes.Length - HashSize, writable: false) : null;
     }
 
     /// <summary>Writes the file atomically, so that a concurrent scan sees either the old or the new content.</summary>
     public static void Write(string path, string key, ReadOnlySpan<byte> content)
     {
-        using var file = new PendingFile(path, Owner);
-        file.Stream.Write(Checksum(key, content));
+        using var file = new AtomicFileWriter(path, OwnerOnlyMode);
+        file.Stream.Write(ComputeChecksum(key, content));
         file.Stream.Write(content);
         file.Commit();
     }
 
-    private static byte[] Checksum(string key, ReadOnlySpan<byte> content)
+    private static byte[] ComputeChecksum(string key, ReadOnlySpan<byte> content)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(key));

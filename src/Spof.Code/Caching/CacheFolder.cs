@@ -3,7 +3,7 @@ namespace Spof.Code.Caching;
 /// <summary>Creates and cleans up the cache folder.</summary>
 internal static class CacheFolder
 {
-    private static readonly TimeSpan Kept = TimeSpan.FromDays(30);
+    private static readonly TimeSpan RetentionPeriod = TimeSpan.FromDays(30);
 
     /// <summary>Creates the folder. On Unix, only its owner has access, because entries contain lines of source code.</summary>
     public static void Create(string folder)
@@ -18,10 +18,10 @@ internal static class CacheFolder
         }
     }
 
-    public static void RemoveOld(string folder)
+    public static void DeleteExpiredEntries(string folder)
     {
-        var oldest = DateTime.UtcNow - Kept;
-        var folders = new[] { folder, Path.Join(folder, ProgramWorkCache.Folder) }.Where(Directory.Exists);
+        var oldest = DateTime.UtcNow - RetentionPeriod;
+        var folders = new[] { folder, Path.Join(folder, EntryPointAnalysisCache.SubfolderName) }.Where(Directory.Exists);
         foreach (
             var file in folders
                 .SelectMany(f => new DirectoryInfo(f).EnumerateFiles("*.json*"))

@@ -26,15 +26,19 @@ internal sealed class CodeModelCache
     }
 
     /// <summary>Returns null if caching is disabled or a build is used, because the inputs of a build are unknown.</summary>
-    public static CodeModelCache? For(ScanRoot root, CodeReaderOptions options, CancellationToken cancellationToken) =>
-        options is { CacheFolder: { } folder, IsExact: false, BinaryLog: null }
+    public static CodeModelCache? CreateIfEnabled(
+        ScanRoot root,
+        CodeReaderOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        options is { CacheFolder: { } folder, UseDesignTimeBuild: false, BinaryLogPath: null }
             ? new CodeModelCache(root, options, folder, cancellationToken)
             : null;
 
     /// <summary>Returns the model from an earlier scan of the same inputs; null if there is none.</summary>
     public CodeModel? Find()
     {
-        _key = Fingerprint();
+        _key = ComputeFingerprint();
         if (_key is null)
         {
             return null;
@@ -42,11 +46,11 @@ internal sealed class CodeModelCache
 
         try
         {
-            using var stream = CacheEntry.Open(PathOf(_key), _key);
+            using var stream = CacheEntry.Open(GetEntryPath(_key), _key);
 
             // The entry replaces the source files, which would have raised the limits for linking and analysis.
-            _options.Budget?.AddInput(PathOf(_key), stream?.Length ?? 0);
-            return stream is null ? null : WithConfiguration(CodeModelJson.Read<CodeModel>(stream));
+            _options.Budget?.AddInput(GetEntryPath(_key), stream?.Length ?? 0);
+            return stream is null ? null : ReloadConfiguration(CodeModelJson.Read<CodeModel>(stream));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -57,7 +61,7 @@ internal sealed class CodeModelCache
     /// <summary>Stores the model, unless an input has changed since the call to <see cref="Find"/>.</summary>
     public void Store(CodeModel model)
     {
-        if (_key is null || Fingerprint() != _key)
+        if (_key is null || ComputeFingerprint() != _key)
         {
             return;
         }
@@ -65,8 +69,8 @@ internal sealed class CodeModelCache
         try
         {
             CacheFolder.Create(_folder);
-            CacheEntry.Write(PathOf(_key), _key, CodeModelJson.ToBytes(model));
-            CacheFolder.RemoveOld(_folder);
+            CacheEntry.Write(GetEntryPath(_key), _key, CodeModelJson.ToBytes(model));
+            CacheFolder.DeleteExpiredEntries(_folder);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -74,34 +78,34 @@ internal sealed class CodeModelCache
         }
     }
 
-    private string? Fingerprint() =>
-        InputFingerprint.FingerprintInputs(
+    private string? ComputeFingerprint() =>
+        InputFingerprint.Compute(
             _root,
             _options,
-            PackageFolders.FoldersToSearch(_options),
-            ofAllFiles: false,
+            LocalPackageCache.GetFoldersToSearch(_options),
+            includeAllFiles: false,
             _cancellationToken
         );
 
-    private string PathOf(string key) => Path.Join(_folder, key + ".json");
+    private string GetEntryPath(string key) => Path.Join(_folder, key + ".json");
 
-    private CodeModel WithConfiguration(CodeModel model)
+    private CodeModel ReloadConfiguration(CodeModel model)
     {
-        var isExcluded = new PathPatterns(_options.Exclude).In(_root);
+        var isExcluded = new PathGlobSet(_options.Exclude).CreateFullPathPredicate(_root);
         return model with
         {
-            Projects = [.. model.Projects.Select(p => p with { Configuration = ConfigurationOf(p, isExcluded) })],
+            Projects = [.. model.Projects.Select(p => p with { Configuration = ReadConfigurationFiles(p, isExcluded) })],
         };
     }
 
-    private ImmutableArray<ConfigurationFile> ConfigurationOf(CodeProject project, Func<string, bool> isExcluded)
+    private ImmutableArray<ConfigurationFile> ReadConfigurationFiles(CodeProject project, Func<string, bool> isExcluded)
     {
         var directory = Path.GetDirectoryName(Path.GetFullPath(project.Path, _root.Folder))!;
-        var added = AddedConfiguration.FromEarlierFiles(
+        var added = AddedJsonFilePatterns.FromPaths(
             project.Configuration.Select(c =>
                 Path.GetRelativePath(directory, Path.GetFullPath(c.Path, _root.Folder)).Replace(Path.DirectorySeparatorChar, '/')
             )
         );
-        return ConfigurationFiles.Read(_root, directory, project.AssemblyName, isExcluded, added).Files;
+        return AppSettingsFileReader.Read(_root, directory, project.AssemblyName, isExcluded, added).Files;
     }
 }

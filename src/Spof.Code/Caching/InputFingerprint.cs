@@ -22,7 +22,7 @@ internal static class InputFingerprint
     };
 
     /// <summary>The extensions of files whose content is hashed. For other files, only the name is hashed.</summary>
-    private static readonly HashSet<string> ReadExtensions = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> CodeInputExtensions = new(StringComparer.OrdinalIgnoreCase)
     {
         ".cs",
         ".razor",
@@ -42,7 +42,7 @@ internal static class InputFingerprint
     };
 
     /// <summary>The size in bytes of the largest file that any reader accepts.</summary>
-    private const long LargestText = 10 * 1024 * 1024;
+    private const long MaxTextFileBytes = 10 * 1024 * 1024;
 
     /// <summary>The extensions of binary files. Their length and timestamp are hashed instead of their content.</summary>
     private static readonly HashSet<string> BinaryExtensions = new(StringComparer.OrdinalIgnoreCase)
@@ -72,22 +72,22 @@ internal static class InputFingerprint
     /// <param name="root">The repository.</param>
     /// <param name="options">The options of the analysis.</param>
     /// <param name="packageFolders">The folders that contain restored packages.</param>
-    /// <param name="ofAllFiles">True to include all files, because any file can be a manifest or a settings file.</param>
+    /// <param name="includeAllFiles">True to include all files, because any file can be a manifest or a settings file.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The hash in hexadecimal, or null if a folder cannot be read.</returns>
-    public static string? FingerprintInputs(
+    public static string? Compute(
         ScanRoot root,
         CodeReaderOptions options,
         IReadOnlyList<string> packageFolders,
-        bool ofAllFiles,
+        bool includeAllFiles,
         CancellationToken cancellationToken
     )
     {
         try
         {
             using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-            Append(hash, $"{ToolVersion()} {options.SkipsEntries}");
-            Append(hash, File.ReadAllText(ShippedLibraries.Index));
+            Append(hash, $"{GetToolBuildId()} {options.ShouldSkipEntryPoints}");
+            Append(hash, File.ReadAllText(BundledLibraries.IndexPath));
 
             // The whole root is hashed, because a subfolder is compiled with build files above it and with sibling projects.
             Append(hash, Path.GetRelativePath(root.Path, root.Folder));
@@ -107,14 +107,14 @@ internal static class InputFingerprint
             );
             foreach (
                 var folder in packageFolders.Concat(
-                    SdkLocation.Folders().SelectMany(f => new[] { Path.Join(f, "packs"), Path.Join(f, "shared") })
+                    SdkLocation.GetDotnetFolders().SelectMany(f => new[] { Path.Join(f, "packs"), Path.Join(f, "shared") })
                 )
             )
             {
-                AppendFolders(hash, folder);
+                AppendSubfolders(hash, folder);
             }
 
-            AppendTree(hash, root, options.CacheFolder, ofAllFiles, cancellationToken);
+            AppendRepositoryFiles(hash, root, options.CacheFolder, includeAllFiles, cancellationToken);
             return Convert.ToHexStringLower(hash.GetHashAndReset());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
@@ -124,7 +124,7 @@ internal static class InputFingerprint
     }
 
     /// <summary>Returns a string that uniquely identifies this build of the analysis assemblies.</summary>
-    public static string ToolVersion() =>
+    public static string GetToolBuildId() =>
         string.Join(
             ' ',
             new[] { typeof(CodeReader), typeof(SpofAnalyzers.Facts.FactExtractor), typeof(Model.CodeModel) }.Select(t =>
@@ -133,7 +133,7 @@ internal static class InputFingerprint
         );
 
     /// <summary>Appends the names and timestamps of the subfolders. Installing a version changes a folder's timestamp.</summary>
-    private static void AppendFolders(IncrementalHash hash, string folder)
+    private static void AppendSubfolders(IncrementalHash hash, string folder)
     {
         Append(hash, folder);
         if (Directory.Exists(folder))
@@ -146,24 +146,24 @@ internal static class InputFingerprint
         }
     }
 
-    private static void AppendTree(
+    private static void AppendRepositoryFiles(
         IncrementalHash hash,
         ScanRoot root,
-        string? cache,
-        bool ofAllFiles,
+        string? cacheFolder,
+        bool includeAllFiles,
         CancellationToken cancellationToken
     )
     {
-        var files = Files(new DirectoryInfo(root.Path), cache).ToArray();
+        var files = EnumerateFiles(new DirectoryInfo(root.Path), cacheFolder).ToArray();
         var contents = new ConcurrentDictionary<string, byte[]>(StringComparer.Ordinal);
         Parallel.ForEach(
             // The analysis does not follow links that lead outside the root either.
             files.Where(f =>
-                (ofAllFiles ? IsReadAsText(f) : ReadExtensions.Contains(f.Extension))
+                (includeAllFiles ? IsReadAsText(f) : CodeInputExtensions.Contains(f.Extension))
                 && (f.LinkTarget is null || root.Contains(f.FullName))
             ),
             new ParallelOptions { CancellationToken = cancellationToken, MaxDegreeOfParallelism = Environment.ProcessorCount },
-            file => contents[file.FullName] = HashOf(file.FullName)
+            file => contents[file.FullName] = HashFile(file.FullName)
         );
         foreach (var file in files)
         {
@@ -174,7 +174,7 @@ internal static class InputFingerprint
                 Append(hash, content.Length);
                 hash.AppendData(content);
             }
-            else if (ofAllFiles || file.Extension.Equals(".dll", StringComparison.OrdinalIgnoreCase))
+            else if (includeAllFiles || file.Extension.Equals(".dll", StringComparison.OrdinalIgnoreCase))
             {
                 Append(hash, file.Length);
                 Append(hash, file.LastWriteTimeUtc.Ticks);
@@ -182,12 +182,13 @@ internal static class InputFingerprint
         }
     }
 
-    private static bool IsReadAsText(FileInfo file) => !BinaryExtensions.Contains(file.Extension) && file.Length <= LargestText;
+    private static bool IsReadAsText(FileInfo file) =>
+        !BinaryExtensions.Contains(file.Extension) && file.Length <= MaxTextFileBytes;
 
     /// <summary>
     /// Returns the hash of a file, or an empty array if it cannot be opened. The analysis cannot use it either.
     /// </summary>
-    private static byte[] HashOf(string path)
+    private static byte[] HashFile(string path)
     {
         try
         {
@@ -204,7 +205,7 @@ internal static class InputFingerprint
     /// Enumerates all files in a deterministic order, except those whose paths are too long to open. Links to folders are not
     /// followed, because a target inside the root is enumerated anyway.
     /// </summary>
-    private static IEnumerable<FileInfo> Files(DirectoryInfo folder, string? cache)
+    private static IEnumerable<FileInfo> EnumerateFiles(DirectoryInfo folder, string? cacheFolder)
     {
         foreach (
             var entry in folder
@@ -218,12 +219,12 @@ internal static class InputFingerprint
                 yield return file;
             }
             else if (
-                entry is DirectoryInfo { LinkTarget: null } below
+                entry is DirectoryInfo { LinkTarget: null } subfolder
                 && !SkippedFolders.Contains(entry.Name)
-                && entry.FullName != cache
+                && entry.FullName != cacheFolder
             )
             {
-                foreach (var inside in Files(below, cache))
+                foreach (var inside in EnumerateFiles(subfolder, cacheFolder))
                 {
                     yield return inside;
                 }

@@ -11,13 +11,18 @@ internal sealed record DiscoveredProject(string Path, string? Solution);
 internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExcluded)
 {
     /// <summary>The project types that are skipped without a gap, because they are not compiled or are read elsewhere.</summary>
-    private static readonly HashSet<string> Silent = new(StringComparer.OrdinalIgnoreCase) { ".shproj", ".dcproj", ".projitems" };
+    private static readonly HashSet<string> IgnoredProjectExtensions = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ".shproj",
+        ".dcproj",
+        ".projitems",
+    };
 
     private readonly SortedDictionary<string, string?> _projects = new(ScanRoot.PathComparer);
     private readonly List<Gap> _gaps = [];
     private readonly List<string> _solutions = [];
-    private readonly List<string> _unlisted = [];
-    private readonly Dictionary<string, string[]> _listedBy = new(ScanRoot.PathComparer);
+    private readonly List<string> _unlistedProjects = [];
+    private readonly Dictionary<string, string[]> _solutionsByProject = new(ScanRoot.PathComparer);
 
     public IReadOnlyList<Gap> Gaps => _gaps;
 
@@ -25,10 +30,10 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     public IReadOnlyList<string> Solutions => _solutions;
 
     /// <summary>If the target is a solution, the full paths of the C# projects below its folder that it does not list.</summary>
-    public IReadOnlyList<string> Unlisted => _unlisted;
+    public IReadOnlyList<string> UnlistedProjects => _unlistedProjects;
 
     /// <summary>Returns the full paths of all solutions that list a project.</summary>
-    public IReadOnlyList<string> SolutionsOf(string project) => _listedBy.GetValueOrDefault(project, []);
+    public IReadOnlyList<string> GetContainingSolutions(string project) => _solutionsByProject.GetValueOrDefault(project, []);
 
     /// <param name="target">The full path of a folder, <c>.sln</c>, <c>.slnx</c>, <c>.slnf</c> or <c>.csproj</c>.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
@@ -51,16 +56,18 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         }
         else if (!File.Exists(target))
         {
-            _gaps.Add(new Gap(root.At(target), "The path does not exist.", GapKind.Error));
+            _gaps.Add(new Gap(root.CreatePosition(target), "The path does not exist.", GapKind.Error));
         }
         else if (IsSolution(target))
         {
             await AddSolutionAsync(target, cancellationToken);
-            _unlisted.AddRange(GetFiles(Path.GetDirectoryName(target)!).Where(f => IsProject(f) && !_projects.ContainsKey(f)));
+            _unlistedProjects.AddRange(
+                GetFiles(Path.GetDirectoryName(target)!).Where(f => IsProject(f) && !_projects.ContainsKey(f))
+            );
         }
         else
         {
-            AddProject(target, solution: null, root.At(target));
+            AddProject(target, solution: null, root.CreatePosition(target));
         }
 
         return [.. _projects.Select(p => new DiscoveredProject(p.Key, p.Value))];
@@ -73,9 +80,9 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         var solutions = files.Where(IsSolution).ToArray();
 
         // A solution filter lists only a subset of a solution, so filters are skipped if there is a solution.
-        if (solutions.Any(s => !IsFilter(s)))
+        if (solutions.Any(s => !IsSolutionFilter(s)))
         {
-            solutions = [.. solutions.Where(s => !IsFilter(s))];
+            solutions = [.. solutions.Where(s => !IsSolutionFilter(s))];
         }
 
         foreach (var solution in solutions)
@@ -83,9 +90,9 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
             await AddSolutionAsync(solution, cancellationToken);
         }
 
-        foreach (var project in files.Where(f => IsProject(f) || Language(f) is not null))
+        foreach (var project in files.Where(f => IsProject(f) || GetUnsupportedLanguage(f) is not null))
         {
-            AddProject(project, solution: null, root.At(project));
+            AddProject(project, solution: null, root.CreatePosition(project));
         }
 
         AddFileBasedApps(folder, files);
@@ -106,7 +113,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
             {
-                _gaps.Add(new Gap(root.At(file), $"File cannot be read: {Reasons.ReasonOfException(e)}."));
+                _gaps.Add(new Gap(root.CreatePosition(file), $"File cannot be read: {FileReadErrors.Describe(e)}."));
             }
         }
 
@@ -118,8 +125,8 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
 
     /// <summary>Returns the solutions, projects and C# files below a folder.</summary>
     private IEnumerable<string> GetFiles(string folder) =>
-        new FolderWalk(root, _gaps) { Skip = isExcluded }
-            .Files(folder)
+        new FolderWalker(root, _gaps) { ShouldSkipFolder = isExcluded }
+            .EnumerateFiles(folder)
             .Where(f => IsSolution(f) || f.EndsWith("proj", StringComparison.OrdinalIgnoreCase) || FileBasedApp.IsSourcePath(f))
             .Where(f => !isExcluded(f));
 
@@ -131,8 +138,8 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         {
             if (!isExcluded(project))
             {
-                _listedBy[project] = [.. SolutionsOf(project), solution];
-                AddProject(project, solution, root.At(path));
+                _solutionsByProject[project] = [.. GetContainingSolutions(project), solution];
+                AddProject(project, solution, root.CreatePosition(path));
             }
         }
     }
@@ -151,16 +158,18 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
             }
             else
             {
-                _gaps.Add(new Gap(listedAt, $"Project '{root.Relative(project)}' does not exist.", GapKind.Error));
+                _gaps.Add(new Gap(listedAt, $"Project '{root.GetRelativePath(project)}' does not exist.", GapKind.Error));
             }
         }
-        else if (Path.GetExtension(project) is { Length: > 0 } extension && !Silent.Contains(extension))
+        else if (Path.GetExtension(project) is { Length: > 0 } extension && !IgnoredProjectExtensions.Contains(extension))
         {
-            _gaps.Add(new Gap(root.At(project), $"{Language(project) ?? extension} project; not read."));
+            _gaps.Add(
+                new Gap(root.CreatePosition(project), $"{GetUnsupportedLanguage(project) ?? extension} project; not read.")
+            );
         }
     }
 
-    private static string? Language(string path) =>
+    private static string? GetUnsupportedLanguage(string path) =>
         Path.GetExtension(path).ToUpperInvariant() switch
         {
             ".VBPROJ" => "Visual Basic",
@@ -172,5 +181,5 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
 
     private static bool IsProject(string path) => path.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase);
 
-    private static bool IsFilter(string path) => path.EndsWith(".slnf", StringComparison.OrdinalIgnoreCase);
+    private static bool IsSolutionFilter(string path) => path.EndsWith(".slnf", StringComparison.OrdinalIgnoreCase);
 }

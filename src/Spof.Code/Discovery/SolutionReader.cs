@@ -9,9 +9,9 @@ namespace Spof.Code.Discovery;
 /// <summary>Reads the project list of a solution (<c>.sln</c>, <c>.slnx</c>) or a solution filter (<c>.slnf</c>).</summary>
 internal static class SolutionReader
 {
-    private const long MaxBytes = 16 * 1024 * 1024;
+    private const long MaxSolutionBytes = 16 * 1024 * 1024;
 
-    private static readonly JsonDocumentOptions FilterFormat = new()
+    private static readonly JsonDocumentOptions FilterJsonOptions = new()
     {
         CommentHandling = JsonCommentHandling.Skip,
         AllowTrailingCommas = true,
@@ -32,7 +32,7 @@ internal static class SolutionReader
     {
         try
         {
-            if (new FileInfo(path).Length > MaxBytes)
+            if (new FileInfo(path).Length > MaxSolutionBytes)
             {
                 throw new InvalidDataException("it is larger than 16 MB");
             }
@@ -50,7 +50,7 @@ internal static class SolutionReader
 
             var serializer = SolutionSerializers.GetSerializerByMoniker(path)
                 ?? throw new InvalidDataException("its format is not supported");
-            RegularFile.Require(path);
+            RegularFile.ThrowIfNotRegularFile(path);
             var solution = await serializer.OpenAsync(path, cancellationToken);
             return (path, [.. solution.SolutionProjects.Select(p => ScanRoot.Combine(Path.GetDirectoryName(path)!, p.FilePath))]);
         }
@@ -58,7 +58,7 @@ internal static class SolutionReader
         {
             gaps.Add(
                 new Gap(
-                    root.At(path, e.Line ?? 1, e.Column ?? 1),
+                    root.CreatePosition(path, e.Line ?? 1, e.Column ?? 1),
                     "Solution cannot be read: it is not well-formed.",
                     GapKind.Error
                 )
@@ -69,8 +69,8 @@ internal static class SolutionReader
         {
             gaps.Add(
                 new Gap(
-                    root.At(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
-                    $"Solution cannot be read: {Reasons.ReasonOfException(e)}.",
+                    root.CreatePosition(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
+                    $"Solution cannot be read: {FileReadErrors.Describe(e)}.",
                     GapKind.Error
                 )
             );
@@ -81,9 +81,9 @@ internal static class SolutionReader
 
     private static (string, ImmutableArray<string>) ReadFilter(ScanRoot root, string path, ICollection<Gap> gaps)
     {
-        RegularFile.Require(path);
+        RegularFile.ThrowIfNotRegularFile(path);
         var text = File.ReadAllText(path);
-        using var document = JsonDocument.Parse(text, FilterFormat);
+        using var document = JsonDocument.Parse(text, FilterJsonOptions);
         if (
             document.RootElement.ValueKind != JsonValueKind.Object
             || !document.RootElement.TryGetProperty("solution", out var filter)
@@ -102,8 +102,8 @@ internal static class SolutionReader
         {
             gaps.Add(
                 new Gap(
-                    root.At(path, LineOf(text, "path")),
-                    $"Solution '{root.Relative(solution)}' of the filter does not exist.",
+                    root.CreatePosition(path, FindPropertyLine(text, "path")),
+                    $"Solution '{root.GetRelativePath(solution)}' of the filter does not exist.",
                     GapKind.Error
                 )
             );
@@ -119,13 +119,19 @@ internal static class SolutionReader
         ];
         if (listed.IsEmpty)
         {
-            gaps.Add(new Gap(root.At(path, LineOf(text, "projects")), "The filter lists no project.", GapKind.Error));
+            gaps.Add(
+                new Gap(
+                    root.CreatePosition(path, FindPropertyLine(text, "projects")),
+                    "The filter lists no project.",
+                    GapKind.Error
+                )
+            );
         }
 
         return (solution, listed);
     }
 
     /// <summary>Returns the line of the first property with that name, or 1 if the name is written with escapes.</summary>
-    private static int LineOf(string json, string property) =>
+    private static int FindPropertyLine(string json, string property) =>
         json.AsSpan(0, Math.Max(0, json.IndexOf($"\"{property}\"", StringComparison.Ordinal))).Count('\n') + 1;
 }

@@ -15,43 +15,43 @@ namespace Spof.Code.Entries;
 /// <param name="idPrefix">The prefix of the dependency ids.</param>
 internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
 {
-    public const string StateStore = Technology.Dapr + "state";
+    public const string StateStoreTechnology = TechnologyIds.DaprPrefix + "state";
 
-    private const string AppHeader = "dapr-app-id";
+    private const string AppIdHeader = "dapr-app-id";
 
-    private static readonly Server Sidecar = new("Dapr", null, ServerKind.Service);
+    private static readonly Server SidecarServer = new("Dapr", null, ServerKind.Service);
 
     /// <summary>Maps each client method, without "Async", to its building block. The first argument names the target.</summary>
-    private static readonly Dictionary<string, string> BuildingBlocks = new (string Technology, string Methods)[]
+    private static readonly Dictionary<string, string> BuildingBlockByMethod = new (string Technology, string Methods)[]
     {
         (
-            StateStore,
+            StateStoreTechnology,
             "GetState GetBulkState GetStateAndETag GetStateEntry GetByteState GetByteStateAndETag QueryState SaveState TrySaveState"
         ),
         (
-            StateStore,
+            StateStoreTechnology,
             "SaveBulkState SaveByteState TrySaveByteState DeleteState TryDeleteState DeleteBulkState ExecuteStateTransaction"
         ),
-        (Technology.DaprPubSub, "PublishEvent BulkPublishEvent PublishByteEvent Subscribe"),
-        (Technology.Dapr + "bindings", "InvokeBinding"),
-        (Technology.Dapr + "secretstores", "GetSecret GetBulkSecret AddDaprSecretStore"),
+        (TechnologyIds.DaprPubSub, "PublishEvent BulkPublishEvent PublishByteEvent Subscribe"),
+        (TechnologyIds.DaprPrefix + "bindings", "InvokeBinding"),
+        (TechnologyIds.DaprPrefix + "secretstores", "GetSecret GetBulkSecret AddDaprSecretStore"),
         (
-            Technology.Dapr + "configuration",
+            TechnologyIds.DaprPrefix + "configuration",
             "GetConfiguration SubscribeConfiguration AddDaprConfigurationStore AddStreamingDaprConfigurationStore"
         ),
-        (Technology.Dapr + "lock", "Lock Unlock TryLock"),
-        (Technology.DaprApp, "InvokeMethod InvokeMethodWithResponse InvokeMethodGrpc"),
+        (TechnologyIds.DaprPrefix + "lock", "Lock Unlock TryLock"),
+        (TechnologyIds.DaprApp, "InvokeMethod InvokeMethodWithResponse InvokeMethodGrpc"),
         (
-            Technology.DaprWorkflow,
+            TechnologyIds.DaprWorkflow,
             "ScheduleNewWorkflow StartWorkflow GetWorkflowState WaitForWorkflowStart WaitForWorkflowCompletion RaiseEvent TerminateWorkflow"
         ),
-        (Technology.DaprScheduler, "ScheduleJob ScheduleJobWithPayload GetJob DeleteJob"),
+        (TechnologyIds.DaprScheduler, "ScheduleJob ScheduleJobWithPayload GetJob DeleteJob"),
     }
         .SelectMany(row => row.Methods.Split(' '), (row, method) => (row.Technology, Method: method))
         .ToDictionary(pair => pair.Method, pair => pair.Technology);
 
-    private readonly List<Use> _uses = [];
-    private readonly Dictionary<object, Value> _appHeaders = [];
+    private readonly List<DaprReference> _references = [];
+    private readonly Dictionary<object, Value> _appIdHeaders = [];
     private readonly Dictionary<Instance, (RemoteDependency Dependency, string? Route)> _actors = [];
     private readonly HashSet<(bool IsSent, string? Topic, SyntaxNode At)> _messages = [];
 
@@ -59,7 +59,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     public HashSet<RemoteDependency> SidecarClients { get; } = [];
 
     public IEnumerable<CodeDependency> Dependencies =>
-        _uses
+        _references
             .GroupBy(use => use.Dependency.Id)
             .OrderBy(uses => uses.Key, StringComparer.Ordinal)
             .Select(uses => ToCodeDependency([.. uses]));
@@ -68,7 +68,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         _messages.Select(message => new MessageUse(
             message.IsSent,
             message.Topic is null ? [] : [message.Topic],
-            EvidenceMap.ToEvidence(message.At)
+            EvidenceMapper.ToEvidence(message.At)
         ));
 
     /// <summary>Returns the name of a component, app or topic; null if it is unknown or may contain a secret.</summary>
@@ -76,7 +76,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     {
         var text = value?.AsString
             ?? value?.GetOptions().Select(option => option.Value.AsString).LastOrDefault(name => name is not null);
-        return text is { Length: > 0 } && !text.Contains('{') && Redaction.Text(text) == text ? text : null;
+        return text is { Length: > 0 } && !text.Contains('{') && Redaction.RedactText(text) == text ? text : null;
     }
 
     /// <summary>Adds a call to a Dapr component or app to the scope.</summary>
@@ -85,7 +85,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
 
     public void AddMessage(bool isSent, Value? topic, SyntaxNode at) => _messages.Add((isSent, GetName(topic), at));
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call is { Kind: CallKind.Get, Name: "Headers", Receiver: Instance { Type.Name: "HttpRequestMessage" } request })
         {
@@ -98,33 +98,33 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         }
 
         var method = RouteNames.RemoveSuffix(call.Name, "Async");
-        if (BuildingBlocks.TryGetValue(method, out var technology) && IsOnClient(call))
+        if (BuildingBlockByMethod.TryGetValue(method, out var technology) && IsDaprClientCall(call))
         {
-            CallBuildingBlock(technology, call, scope);
+            EvaluateBuildingBlockCall(technology, call, scope);
             return Value.Unknown;
         }
 
-        return CreateClient(call, scope) ?? CallActor(call, method, scope) ?? CallOverHttp(call, scope);
+        return EvaluateClientCreation(call, scope) ?? EvaluateActorCall(call, method, scope) ?? EvaluateHttpCall(call, scope);
     }
 
     [GeneratedRegex(
         @"\bv1\.0(?:-\w+)?/(?<block>state|publish|bindings|secrets|configuration|invoke)/(?<name>[^/?]+)(?:/(?<topic>[\w.-]+))?"
     )]
-    private static partial Regex SidecarPath();
+    private static partial Regex GetSidecarPathRegex();
 
-    private static string GetReceiverText(Call call) =>
+    private static string GetReceiverText(EvaluatedCall call) =>
         (call.Syntax as InvocationExpressionSyntax)?.Expression is MemberAccessExpressionSyntax access
             ? access.Expression.GetLastToken().ValueText
             : "";
 
-    private static bool IsOnClient(Call call) =>
+    private static bool IsDaprClientCall(EvaluatedCall call) =>
         call.ReceiverType is not { IsSource: true }
-        && $"{call.Name} {call.ReceiverType?.Name} {GetReceiverText(call)} {call.Previous?.Syntax.GetFirstToken().GetNextToken()}".Contains(
+        && $"{call.Name} {call.ReceiverType?.Name} {GetReceiverText(call)} {call.PreviousInChain?.Syntax.GetFirstToken().GetNextToken()}".Contains(
             "dapr",
             StringComparison.OrdinalIgnoreCase
         );
 
-    private static CodeDependency ToCodeDependency(List<Use> uses)
+    private static CodeDependency ToCodeDependency(List<DaprReference> uses)
     {
         var (_, technology, name, key, _, _) = uses[0];
         ImmutableArray<EndpointAddress> endpoints = name is null ? [] : [new(name)];
@@ -133,8 +133,8 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             Id = uses[0].Dependency.Id,
             Technology = technology,
             Name = name ?? key ?? technology,
-            Strength = Strength.Hard,
-            Phase = uses.TrueForAll(use => use.IsAtStart) ? Phase.Startup : Phase.Request,
+            Strength = DependencyStrength.Hard,
+            Phase = uses.TrueForAll(use => use.IsAtStartup) ? UsagePhases.Startup : UsagePhases.Request,
             Address = new()
             {
                 Origin = (key, name) switch
@@ -146,12 +146,12 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
                 Key = key,
                 Endpoints = endpoints,
             },
-            Evidence = EvidenceMap.ToEvidence(uses.Select(use => use.At.GetLocation())),
+            Evidence = EvidenceMapper.ToEvidence(uses.Select(use => use.At.GetLocation())),
         };
     }
 
     /// <summary>Returns the arguments in parameter order. For a request object, returns the arguments that created it.</summary>
-    private static List<Value> GetArguments(Call call)
+    private static List<Value> GetArguments(EvaluatedCall call)
     {
         var source = (call[0] as Instance)?.Origin is { Name: "CreateInvokeMethodRequest" or "BindingRequest" } request
             ? request
@@ -169,52 +169,54 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         return [.. ordered.Select(argument => argument.Value)];
     }
 
-    private RemoteDependency Declare(string technology, Value? value, SyntaxNode at, Server server, string[] exceptions)
+    private RemoteDependency DeclareDependency(string technology, Value? value, SyntaxNode at, Server server, string[] exceptions)
     {
         var name = GetName(value);
         var key = value?.GetOptions().Select(option => option.Value).OfType<SpofAnalyzers.Flow.Setting>().FirstOrDefault()?.Key;
         var dependency = new RemoteDependency($"{idPrefix}{technology} {name ?? key}".TrimEnd(), server, at.GetLocation())
         {
-            Exceptions = exceptions,
+            ExceptionTypeNames = exceptions,
         };
-        _uses.Add(
+        _references.Add(
             new(dependency, technology, name, key, at, at.GetLastToken().ValueText.StartsWith("Add", StringComparison.Ordinal))
         );
         return dependency;
     }
 
     private void AddCalls(string technology, Value? name, SyntaxNode at, CallScope scope, string? route, string[] exceptions) =>
-        scope.ForEach(
+        scope.EvaluateForEachAlternative(
             name is Union names && names.Options.All(option => option.Value is Constant) ? name : Value.Unknown,
             (option, inner) =>
             {
-                var dependency = Declare(technology, option.IsUnknown ? name : option, at, Sidecar, exceptions);
-                inner.AddRemoteCall(new(Connection.To(dependency), at) { Route = route });
+                var dependency = DeclareDependency(technology, option.IsUnknown ? name : option, at, SidecarServer, exceptions);
+                inner.AddRemoteCall(new(ClientConnection.FromDependency(dependency), at) { Route = route });
                 return option;
             }
         );
 
-    private void CallBuildingBlock(string technology, Call call, CallScope scope)
+    private void EvaluateBuildingBlockCall(string technology, EvaluatedCall call, CallScope scope)
     {
         var arguments = GetArguments(call);
         var verb =
-            technology == Technology.DaprApp
+            technology == TechnologyIds.DaprApp
             && arguments.FirstOrDefault()?.AsString is "GET" or "POST" or "PUT" or "DELETE" or "PATCH"
                 ? arguments[0].AsString
                 : null;
         arguments = arguments[(verb is null ? 0 : 1)..];
-        var name = technology is Technology.DaprWorkflow or Technology.DaprScheduler ? null : arguments.FirstOrDefault();
+        var name = technology is TechnologyIds.DaprWorkflow or TechnologyIds.DaprScheduler ? null : arguments.FirstOrDefault();
         var route =
-            technology == Technology.DaprApp ? HttpClients.GetRoute(verb ?? "POST", arguments.ElementAtOrDefault(1)) : null;
+            technology == TechnologyIds.DaprApp
+                ? HttpClientIntrinsics.GetRoute(verb ?? "POST", arguments.ElementAtOrDefault(1))
+                : null;
         AddCalls(
             technology,
             name,
             call.NameSyntax,
             scope,
             route,
-            [technology == Technology.DaprWorkflow ? "Grpc.Core.RpcException" : "Dapr.DaprException"]
+            [technology == TechnologyIds.DaprWorkflow ? "Grpc.Core.RpcException" : "Dapr.DaprException"]
         );
-        if (technology == Technology.DaprPubSub)
+        if (technology == TechnologyIds.DaprPubSub)
         {
             AddMessage(
                 !call.Name.StartsWith("Subscribe", StringComparison.Ordinal),
@@ -223,11 +225,11 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             );
         }
 
-        LibraryCalls.InvokeCallbacks(call, scope.AsCallback());
+        LibraryCalls.InvokeCallbacks(call, scope.WithCallbackMode());
     }
 
     /// <summary>Evaluates the calls that create a request, or a client for one app or actor.</summary>
-    private Instance? CreateClient(Call call, CallScope scope)
+    private Instance? EvaluateClientCreation(EvaluatedCall call, CallScope scope)
     {
         var isActorProxy =
             call.Name == "CreateActorProxy"
@@ -250,35 +252,35 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         client.IsPinned = true;
         if (app is not null)
         {
-            client.Connection ??= Connection.To(
-                Declare(Technology.DaprApp, app, call.NameSyntax, isGrpc ? Server.Grpc : Server.Http, [])
+            client.Connection ??= ClientConnection.FromDependency(
+                DeclareDependency(TechnologyIds.DaprApp, app, call.NameSyntax, isGrpc ? Server.Grpc : Server.Http, [])
             );
         }
         else if (isActorProxy)
         {
-            var type = call.Values.Skip(1).FirstOrDefault(value => GetName(value) is not null);
+            var type = call.ArgumentValues.Skip(1).FirstOrDefault(value => GetName(value) is not null);
             _actors[client] = (
-                Declare(Technology.DaprActor, type, call.NameSyntax, Sidecar, []),
-                type is null ? null : RemoteMethods.ActorRoute + GetName(type)
+                DeclareDependency(TechnologyIds.DaprActor, type, call.NameSyntax, SidecarServer, []),
+                type is null ? null : RpcEntryPoints.ActorRoutePrefix + GetName(type)
             );
         }
 
         return client;
     }
 
-    private Value? CallActor(Call call, string method, CallScope scope)
+    private Value? EvaluateActorCall(EvaluatedCall call, string method, CallScope scope)
     {
         if (call.Receiver is Instance proxy && _actors.TryGetValue(proxy, out var actor))
         {
-            scope.AddRemoteCall(new(Connection.To(actor.Dependency), call.Syntax) { Route = actor.Route });
+            scope.AddRemoteCall(new(ClientConnection.FromDependency(actor.Dependency), call.Syntax) { Route = actor.Route });
         }
         else if (method == "RegisterReminder")
         {
-            AddCalls(Technology.DaprScheduler, null, call.NameSyntax, scope, null, []);
+            AddCalls(TechnologyIds.DaprScheduler, null, call.NameSyntax, scope, null, []);
         }
         else if (method.EndsWith("State", StringComparison.Ordinal) && GetReceiverText(call) == "StateManager")
         {
-            AddCalls(Technology.DaprActorState, null, call.NameSyntax, scope, null, []);
+            AddCalls(TechnologyIds.DaprActorState, null, call.NameSyntax, scope, null, []);
         }
         else
         {
@@ -289,43 +291,50 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     }
 
     /// <summary>Evaluates requests to the HTTP API of the sidecar, and requests that name their app in a header.</summary>
-    private Value? CallOverHttp(Call call, CallScope scope)
+    private Value? EvaluateHttpCall(EvaluatedCall call, CallScope scope)
     {
         if (call.Receiver is not Instance receiver)
         {
             return null;
         }
 
-        if (call.Name is "Add" or "TryAddWithoutValidation" && call[0].AsString == AppHeader)
+        if (call.Name is "Add" or "TryAddWithoutValidation" && call[0].AsString == AppIdHeader)
         {
-            _appHeaders[(object?)receiver.Connection ?? receiver] = call[1];
+            _appIdHeaders[(object?)receiver.Connection ?? receiver] = call[1];
             return Value.Unknown;
         }
 
-        if (receiver.Connection is not { Resolve: null } connection || connection.Server != Server.Http || call.Arguments.IsEmpty)
+        if (
+            receiver.Connection is not { TargetResolver: null } connection
+            || connection.Server != Server.Http
+            || call.Arguments.IsEmpty
+        )
         {
             return null;
         }
 
-        var request = HttpClients.DescribeRequest(new(connection, call.Syntax), call, scope);
+        var request = HttpClientIntrinsics.WithRequestDetails(new(connection, call.Syntax), call, scope);
         var clients = connection.Candidates.Concat(scope.Graph.Dependencies.FindCalledBy(call.Syntax)).ToList();
         var isLocal = clients
             .SelectMany(client => client.Addresses)
-            .All(address => SingleHost.IsLocal(address) || address.Contains("dapr", StringComparison.OrdinalIgnoreCase));
+            .All(address =>
+                SingleHostChecks.IsLocalOrPlaceholder(address) || address.Contains("dapr", StringComparison.OrdinalIgnoreCase)
+            );
         string[] exceptions = [typeof(HttpRequestException).FullName!];
         if (
             request.Url is not null
-            && (_appHeaders.GetValueOrDefault(call[0]) ?? _appHeaders.GetValueOrDefault(connection)) is { } app
+            && (_appIdHeaders.GetValueOrDefault(call[0]) ?? _appIdHeaders.GetValueOrDefault(connection)) is { } app
         )
         {
-            AddCalls(Technology.DaprApp, app, call.NameSyntax, scope, request.Route, exceptions);
+            AddCalls(TechnologyIds.DaprApp, app, call.NameSyntax, scope, request.Route, exceptions);
         }
         else if (
             isLocal
-            && SidecarPath().Match(TextIntrinsics.ToTemplate(request.Url ?? Value.Unknown) ?? "") is { Success: true } path
+            && GetSidecarPathRegex().Match(TextIntrinsics.ToTemplate(request.Url ?? Value.Unknown) ?? "")
+                is { Success: true } path
         )
         {
-            CallPath(path, call, request.Route, exceptions, scope);
+            AddSidecarPathCall(path, call, request.Route, exceptions, scope);
         }
         else
         {
@@ -336,10 +345,10 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         return Value.Unknown;
     }
 
-    private void CallPath(Match path, Call call, string? route, string[] exceptions, CallScope scope)
+    private void AddSidecarPathCall(Match path, EvaluatedCall call, string? route, string[] exceptions, CallScope scope)
     {
         var technology =
-            Technology.Dapr
+            TechnologyIds.DaprPrefix
             + path.Groups["block"].Value switch
             {
                 "publish" => "pubsub",
@@ -351,22 +360,22 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             new Constant(path.Groups["name"].Value),
             call.NameSyntax,
             scope,
-            technology == Technology.DaprApp ? route : null,
+            technology == TechnologyIds.DaprApp ? route : null,
             exceptions
         );
-        if (technology == Technology.DaprPubSub)
+        if (technology == TechnologyIds.DaprPubSub)
         {
             AddMessage(isSent: true, new Constant(path.Groups["topic"].Value), call.NameSyntax);
         }
     }
 
     /// <summary>Represents a reference in code to a Dapr component or app, by its name or by a configuration key.</summary>
-    private sealed record Use(
+    private sealed record DaprReference(
         RemoteDependency Dependency,
         string Technology,
         string? Name,
         string? Key,
         SyntaxNode At,
-        bool IsAtStart
+        bool IsAtStartup
     );
 }

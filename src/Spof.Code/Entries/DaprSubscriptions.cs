@@ -10,11 +10,11 @@ namespace Spof.Code.Entries;
 /// </summary>
 internal sealed class DaprSubscriptions : IIntrinsic
 {
-    private const string PubSubName = "pubsubname";
+    private const string PubSubNameMember = "pubsubname";
 
     private readonly DaprIntrinsics _dapr;
     private readonly CallGraph _graph;
-    private readonly List<(Instance Subscription, SyntaxNode At)> _serialized = [];
+    private readonly List<(Instance Subscription, SyntaxNode At)> _serializedSubscriptions = [];
 
     public DaprSubscriptions(DaprIntrinsics dapr, CallGraph graph)
     {
@@ -26,11 +26,13 @@ internal sealed class DaprSubscriptions : IIntrinsic
     public List<Gap> Gaps { get; } = [];
 
     /// <summary>Records the subscriptions that a route passes to a serializer.</summary>
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Method)
         {
-            _serialized.AddRange(call.Values.SelectMany(FindSubscriptions).Select(subscription => (subscription, call.Syntax)));
+            _serializedSubscriptions.AddRange(
+                call.ArgumentValues.SelectMany(FindSubscriptions).Select(subscription => (subscription, call.Syntax))
+            );
         }
 
         return null;
@@ -39,12 +41,12 @@ internal sealed class DaprSubscriptions : IIntrinsic
     /// <summary>
     /// Adds the Dapr calls that precede each route, and returns the entry points with subscribers as consumers.
     /// </summary>
-    public IEnumerable<Entry> Complete(IReadOnlyList<Entry> entries)
+    public IEnumerable<ProgramEntryPoint> ApplySubscriptions(IReadOnlyList<ProgramEntryPoint> entries)
     {
         var consumers = entries.Where(entry => entry.Category == EntryCategory.Route && AddDeclaredCalls(entry)).ToHashSet();
-        if (entries.FirstOrDefault(entry => IsRoute(entry, "/dapr/subscribe", "GET")) is { } list)
+        if (entries.FirstOrDefault(entry => IsRoute(entry, "/dapr/subscribe", "GET")) is { } subscriptionRoute)
         {
-            consumers.UnionWith(AddListedSubscriptions(list, entries));
+            consumers.UnionWith(AddListedSubscriptions(subscriptionRoute, entries));
         }
 
         return entries.Select(entry =>
@@ -58,7 +60,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
         );
     }
 
-    private static bool IsRoute(Entry entry, string path, string method) =>
+    private static bool IsRoute(ProgramEntryPoint entry, string path, string method) =>
         entry.Name.Split(' ', 2) is [var verb, var own]
         && (verb == method || verb == "ANY")
         && own.Equals(path, StringComparison.OrdinalIgnoreCase);
@@ -73,7 +75,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
         ((value as Instance)?.Elements ?? [])
             .Select(element => element.Value)
             .OfType<Instance>()
-            .Where(item => FindMember(item, PubSubName) is not null);
+            .Where(item => FindMember(item, PubSubNameMember) is not null);
 
     /// <summary>Returns the paths of a subscription, including those of its routing rules.</summary>
     private static IEnumerable<Value> GetPaths(Instance subscription)
@@ -89,22 +91,30 @@ internal sealed class DaprSubscriptions : IIntrinsic
     }
 
     /// <summary>Reads <c>[Topic]</c>, <c>WithTopic</c> and <c>[FromState]</c>. Returns true for a subscriber.</summary>
-    private bool AddDeclaredCalls(Entry entry)
+    private bool AddDeclaredCalls(ProgramEntryPoint entry)
     {
         foreach (
             var state in entry
-                .Attributes.Where(attribute => attribute.Is("FromState"))
+                .Attributes.Where(attribute => attribute.IsOrDerivesFrom("FromState"))
                 .Select(attribute => attribute.ToCall(_graph))
         )
         {
-            _dapr.AddCall(DaprIntrinsics.StateStore, state[0], state.Syntax, entry.Scope with { Location = state.Syntax });
+            _dapr.AddCall(
+                DaprIntrinsics.StateStoreTechnology,
+                state[0],
+                state.Syntax,
+                entry.Scope with
+                {
+                    Location = state.Syntax,
+                }
+            );
         }
 
         var conventions = _graph
             .Log.Find("WithTopic")
-            .Where(call => entry.Mapping is { } mapping && call.GetChain().Contains(mapping));
+            .Where(call => entry.MappingCall is { } mapping && call.GetChain().Contains(mapping));
         var topics = entry
-            .Attributes.Where(attribute => attribute.Is("Topic"))
+            .Attributes.Where(attribute => attribute.IsOrDerivesFrom("Topic"))
             .Select(attribute => attribute.ToCall(_graph))
             .Concat(conventions)
             .ToList();
@@ -112,7 +122,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
         foreach (var topic in topics)
         {
             var options = topic[0] as Instance;
-            var component = options is null ? topic.FindArgument("pubsubName", 0) : FindMember(options, PubSubName);
+            var component = options is null ? topic.FindArgument("pubsubName", 0) : FindMember(options, PubSubNameMember);
             Subscribe(
                 entry,
                 component,
@@ -124,44 +134,47 @@ internal sealed class DaprSubscriptions : IIntrinsic
         return topics.Count > 0;
     }
 
-    private void Subscribe(Entry entry, Value? component, Value? topic, SyntaxNode at)
+    private void Subscribe(ProgramEntryPoint entry, Value? component, Value? topic, SyntaxNode at)
     {
-        _dapr.AddCall(Technology.DaprPubSub, component, at, entry.Scope with { Location = at });
+        _dapr.AddCall(TechnologyIds.DaprPubSub, component, at, entry.Scope with { Location = at });
         _dapr.AddMessage(isSent: false, topic, at);
     }
 
     /// <summary>
     /// Adds the subscriptions that <c>/dapr/subscribe</c> returns. It substitutes for handlers that are not found.
     /// </summary>
-    private List<Entry> AddListedSubscriptions(Entry list, IReadOnlyList<Entry> entries)
+    private List<ProgramEntryPoint> AddListedSubscriptions(
+        ProgramEntryPoint subscriptionRoute,
+        IReadOnlyList<ProgramEntryPoint> entries
+    )
     {
-        var subscriptions = FindSubscriptions(list.Result)
-            .Select(subscription => (subscription, list.Location))
-            .Concat(_serialized)
+        var subscriptions = FindSubscriptions(subscriptionRoute.Result)
+            .Select(subscription => (subscription, subscriptionRoute.Location))
+            .Concat(_serializedSubscriptions)
             .DistinctBy(pair => pair.Item1);
-        var consumers = new List<Entry>();
+        var consumers = new List<ProgramEntryPoint>();
         foreach (var (subscription, at) in subscriptions)
         {
             foreach (var path in GetPaths(subscription).Select(path => path.AsString).DefaultIfEmpty())
             {
                 var consumer = entries.FirstOrDefault(entry => path is not null && IsRoute(entry, "/" + path.Trim('/'), "POST"))
-                    ?? list;
-                Subscribe(consumer, FindMember(subscription, PubSubName), FindMember(subscription, "topic"), at);
+                    ?? subscriptionRoute;
+                Subscribe(consumer, FindMember(subscription, PubSubNameMember), FindMember(subscription, "topic"), at);
                 consumers.Add(consumer);
             }
         }
 
         if (consumers.Count == 0)
         {
-            Subscribe(list, null, null, list.Location);
-            consumers.Add(list);
+            Subscribe(subscriptionRoute, null, null, subscriptionRoute.Location);
+            consumers.Add(subscriptionRoute);
         }
 
-        if (consumers.Contains(list))
+        if (consumers.Contains(subscriptionRoute))
         {
             const string Reason =
                 "Some subscriptions at '/dapr/subscribe' could not be read, so it is unknown which routes receive messages.";
-            Gaps.Add(new(EvidenceMap.ToEvidence(list.Location).At, Reason));
+            Gaps.Add(new(EvidenceMapper.ToEvidence(subscriptionRoute.Location).At, Reason));
         }
 
         return consumers;

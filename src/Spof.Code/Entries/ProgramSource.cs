@@ -18,11 +18,11 @@ internal sealed record ProgramSource(
     public SyntaxTree[] Trees { get; } = [.. Compilations.SelectMany(compilation => compilation.SyntaxTrees).Distinct()];
 
     /// <summary>Creates the input from a program, followed by the projects that it references.</summary>
-    public static ProgramSource FromParts(ProjectReading[] parts) =>
+    public static ProgramSource FromProjects(ProjectAnalysisState[] projects) =>
         new(
-            parts[0].File.LogicalName,
-            [.. parts.Select(part => part.Compilation).OfType<Compilation>()],
-            [.. parts.SelectMany(RemoteDependencies.FindIn)],
-            LibraryModels.BuiltIn.With(parts.SelectMany(part => part.Models.Custom))
+            projects[0].File.LogicalName,
+            [.. projects.Select(part => part.Compilation).OfType<Compilation>()],
+            [.. projects.SelectMany(RemoteDependencyFinder.FindInProject)],
+            LibraryModels.BuiltIn.With(projects.SelectMany(part => part.Models.Custom))
         );
 }

@@ -14,9 +14,9 @@ internal sealed record CompilerInvocation(
     IReadOnlyList<string> Arguments
 )
 {
-    private const string ProjectKey = "project=";
-    private const string AssetsKey = "assets=";
-    private const string ReferenceKey = "reference=";
+    private const string ProjectLinePrefix = "project=";
+    private const string AssetsLinePrefix = "assets=";
+    private const string ReferenceLinePrefix = "reference=";
 
     /// <summary>
     /// The NuGet error codes of the project's last restore, such as NU1101. Empty if it succeeded or never ran.
@@ -33,17 +33,17 @@ internal sealed record CompilerInvocation(
         var arguments = new List<string>(lines.Count);
         foreach (var line in lines)
         {
-            if (line.StartsWith(ProjectKey, StringComparison.Ordinal))
+            if (line.StartsWith(ProjectLinePrefix, StringComparison.Ordinal))
             {
-                project = line[ProjectKey.Length..];
+                project = line[ProjectLinePrefix.Length..];
             }
-            else if (line.StartsWith(AssetsKey, StringComparison.Ordinal))
+            else if (line.StartsWith(AssetsLinePrefix, StringComparison.Ordinal))
             {
-                assets = line[AssetsKey.Length..];
+                assets = line[AssetsLinePrefix.Length..];
             }
-            else if (line.StartsWith(ReferenceKey, StringComparison.Ordinal))
+            else if (line.StartsWith(ReferenceLinePrefix, StringComparison.Ordinal))
             {
-                references.Add(Path.GetFullPath(line[ReferenceKey.Length..]));
+                references.Add(Path.GetFullPath(line[ReferenceLinePrefix.Length..]));
             }
             else if (line.Length > 0)
             {

@@ -9,11 +9,11 @@ internal readonly record struct ProjectToEvaluate(string Path, string? TargetFra
 
 /// <summary>Represents the result of a design-time build.</summary>
 /// <param name="Invocations">The compiler invocations, by full project path.</param>
-/// <param name="Failures">The error codes, by full project path.</param>
+/// <param name="ErrorCodes">The error codes, by full project path.</param>
 /// <param name="IsSdkMissing">True if the required SDK is not installed, so that nothing was evaluated.</param>
 internal sealed record DesignTimeResult(
     IReadOnlyDictionary<string, CompilerInvocation> Invocations,
-    IReadOnlyDictionary<string, IReadOnlyList<string>> Failures,
+    IReadOnlyDictionary<string, IReadOnlyList<string>> ErrorCodes,
     bool IsSdkMissing
 );
 
@@ -28,40 +28,40 @@ internal sealed class DesignTimeBuild
     private const string ProjectFile = "evaluate.proj";
     private const string OutputFolder = "arguments";
 
-    private readonly string _scratch;
+    private readonly string _tempFolder;
 
-    private DesignTimeBuild(string scratch) => _scratch = scratch;
+    private DesignTimeBuild(string scratch) => _tempFolder = scratch;
 
     /// <param name="projects">The projects to evaluate.</param>
     /// <param name="workingFolder">The working directory. A <c>global.json</c> in or above it selects the SDK.</param>
-    /// <param name="use">Processes the result before the temporary folder is deleted.</param>
+    /// <param name="processResult">Processes the result before the temporary folder is deleted.</param>
     /// <param name="cancellationToken">Terminates the process and its children.</param>
     /// <exception cref="System.ComponentModel.Win32Exception">The SDK could not be started.</exception>
     public static async Task<T> RunAsync<T>(
         IReadOnlyCollection<ProjectToEvaluate> projects,
         string workingFolder,
-        Func<DesignTimeResult, T> use,
+        Func<DesignTimeResult, T> processResult,
         CancellationToken cancellationToken
     )
     {
         using var scratch = new ScratchFolder("spof-exact-");
         var build = new DesignTimeBuild(scratch.Path);
-        build.WriteFiles(projects);
-        var output = await SdkProcess.RunAsync(workingFolder, build.Arguments(), cancellationToken);
-        return use(build.Result(output));
+        build.WriteBuildFiles(projects);
+        var output = await SdkProcess.RunAsync(workingFolder, build.GetMSBuildArguments(), cancellationToken);
+        return processResult(build.ReadResult(output));
     }
 
-    private void WriteFiles(IEnumerable<ProjectToEvaluate> projects)
+    private void WriteBuildFiles(IEnumerable<ProjectToEvaluate> projects)
     {
-        Directory.CreateDirectory(Path.Join(_scratch, OutputFolder));
+        Directory.CreateDirectory(Path.Join(_tempFolder, OutputFolder));
         // BaseIntermediateOutputPath must not change, because the restored packages are found through it.
-        Write(
+        WriteTempFile(
             PropsFile,
             $"""
             <Project>
               <PropertyGroup>
-                <_SpofFolder>{ProjectText.Escape(
-                _scratch
+                <_SpofFolder>{MSBuildEscaping.Escape(
+                _tempFolder
             )}/$(MSBuildProjectName)-$([MSBuild]::StableStringHash('$(MSBuildProjectFullPath)'))/</_SpofFolder>
                 <IntermediateOutputPath>$(_SpofFolder)obj/</IntermediateOutputPath>
                 <OutDir>$(_SpofFolder)bin/</OutDir>
@@ -69,7 +69,7 @@ internal sealed class DesignTimeBuild
             </Project>
             """
         );
-        Write(
+        WriteTempFile(
             TargetsFile,
             $"""
             <Project>
@@ -80,8 +80,8 @@ internal sealed class DesignTimeBuild
                   <_SpofReference Include="@(ProjectReference)" Condition="'%(ProjectReference.ReferenceOutputAssembly)' != 'false'" />
                   <_SpofLine Include="@(_SpofReference->'reference=%(FullPath)')" />
                 </ItemGroup>
-                <WriteLinesToFile File="{ProjectText.Escape(
-                _scratch
+                <WriteLinesToFile File="{MSBuildEscaping.Escape(
+                _tempFolder
             )}/{OutputFolder}/$([System.Guid]::NewGuid()).txt" Lines="@(_SpofLine);@(CscCommandLineArgs)" Overwrite="true" />
               </Target>
             </Project>
@@ -89,12 +89,12 @@ internal sealed class DesignTimeBuild
         );
         var items = projects.Select(p => new XElement(
             "ToEvaluate",
-            new XAttribute("Include", ProjectText.Escape(p.Path)),
+            new XAttribute("Include", MSBuildEscaping.Escape(p.Path)),
             p.TargetFramework is { } framework
-                ? new XAttribute("AdditionalProperties", "TargetFramework=" + ProjectText.Escape(framework))
+                ? new XAttribute("AdditionalProperties", "TargetFramework=" + MSBuildEscaping.Escape(framework))
                 : null
         ));
-        Write(
+        WriteTempFile(
             ProjectFile,
             new XElement(
                 "Project",
@@ -114,12 +114,12 @@ internal sealed class DesignTimeBuild
         );
     }
 
-    private void Write(string name, string content) => File.WriteAllText(Path.Join(_scratch, name), content);
+    private void WriteTempFile(string name, string content) => File.WriteAllText(Path.Join(_tempFolder, name), content);
 
-    private IEnumerable<string> Arguments() =>
+    private IEnumerable<string> GetMSBuildArguments() =>
         [
             "msbuild",
-            Path.Join(_scratch, ProjectFile),
+            Path.Join(_tempFolder, ProjectFile),
             "-t:Evaluate",
             "-nologo",
             "-nodeReuse:false",
@@ -135,14 +135,14 @@ internal sealed class DesignTimeBuild
             "-p:ContinueOnError=ErrorAndContinue",
             // Without this, the compile target of a project that is already built would be skipped as up to date.
             "-p:NonExistentFile=__NonExistentSubDir__/__NonExistentFile__",
-            "-p:CustomBeforeMicrosoftCommonProps=" + Path.Join(_scratch, PropsFile),
-            "-p:CustomAfterMicrosoftCommonTargets=" + Path.Join(_scratch, TargetsFile),
+            "-p:CustomBeforeMicrosoftCommonProps=" + Path.Join(_tempFolder, PropsFile),
+            "-p:CustomAfterMicrosoftCommonTargets=" + Path.Join(_tempFolder, TargetsFile),
         ];
 
-    private DesignTimeResult Result(SdkOutput output)
+    private DesignTimeResult ReadResult(SdkOutput output)
     {
         var invocations = new Dictionary<string, CompilerInvocation>(ScanRoot.PathComparer);
-        foreach (var file in Directory.EnumerateFiles(Path.Join(_scratch, OutputFolder)))
+        foreach (var file in Directory.EnumerateFiles(Path.Join(_tempFolder, OutputFolder)))
         {
             if (CompilerInvocation.Parse(File.ReadAllLines(file)) is { } invocation)
             {
@@ -150,6 +150,6 @@ internal sealed class DesignTimeBuild
             }
         }
 
-        return new DesignTimeResult(invocations, output.Errors(), output.IsSdkMissing);
+        return new DesignTimeResult(invocations, output.ParseErrorCodes(), output.IsSdkMissing);
     }
 }

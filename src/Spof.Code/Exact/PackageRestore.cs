@@ -10,7 +10,7 @@ namespace Spof.Code.Exact;
 /// </summary>
 internal static class PackageRestore
 {
-    private const string Option = "--restore: ";
+    private const string MessagePrefix = "--restore: ";
 
     /// <param name="root">The scanned root.</param>
     /// <param name="options">The options that select the projects.</param>
@@ -22,10 +22,10 @@ internal static class PackageRestore
         CancellationToken cancellationToken
     )
     {
-        var discovered = await new ProjectDiscovery(root, new PathPatterns(options.Exclude).In(root)).FindAsync(
-            root.Target(options.TargetPath),
-            cancellationToken
-        );
+        var discovered = await new ProjectDiscovery(
+            root,
+            new PathGlobSet(options.Exclude).CreateFullPathPredicate(root)
+        ).FindAsync(root.GetTargetPath(options.TargetPath), cancellationToken);
 
         // MSBuild cannot load a file-based app.
         var projects = discovered.Where(p => !Projects.FileBasedApp.IsSourcePath(p.Path)).ToList();
@@ -38,33 +38,41 @@ internal static class PackageRestore
         try
         {
             var file = Path.Join(scratch.Path, "restore.proj");
-            await File.WriteAllTextAsync(file, ProjectFor(projects.Select(p => p.Path)), cancellationToken);
-            return Gaps(root, projects, await SdkProcess.RunAsync(root.Folder, Arguments(file), cancellationToken));
+            await File.WriteAllTextAsync(file, CreateRestoreProject(projects.Select(p => p.Path)), cancellationToken);
+            return CreateGaps(
+                root,
+                projects,
+                await SdkProcess.RunAsync(root.Folder, GetMSBuildArguments(file), cancellationToken)
+            );
         }
         catch (Win32Exception)
         {
             return
             [
-                new Gap(root.At(root.Folder), Option + "the .NET SDK cannot be started; nothing is restored.", GapKind.Error),
+                new Gap(
+                    root.CreatePosition(root.Folder),
+                    MessagePrefix + "the .NET SDK cannot be started; nothing is restored.",
+                    GapKind.Error
+                ),
             ];
         }
     }
 
     /// <summary>Returns a project file that passes all projects to the NuGet targets as one restore graph.</summary>
-    private static string ProjectFor(IEnumerable<string> projects) =>
+    private static string CreateRestoreProject(IEnumerable<string> projects) =>
         new XElement(
             "Project",
             new XElement(
                 "ItemGroup",
                 projects.Select(p => new XElement(
                     "RestoreGraphProjectInputItems",
-                    new XAttribute("Include", ProjectText.Escape(p))
+                    new XAttribute("Include", MSBuildEscaping.Escape(p))
                 ))
             ),
             new XElement("Import", new XAttribute("Project", "$(MSBuildToolsPath)/NuGet.targets"))
         ).ToString();
 
-    private static string[] Arguments(string file) =>
+    private static string[] GetMSBuildArguments(string file) =>
         [
             "msbuild",
             file,
@@ -77,28 +85,28 @@ internal static class PackageRestore
             "-warnAsError:NU1503",
         ];
 
-    private static ImmutableArray<Gap> Gaps(ScanRoot root, IReadOnlyList<DiscoveredProject> projects, SdkOutput output)
+    private static ImmutableArray<Gap> CreateGaps(ScanRoot root, IReadOnlyList<DiscoveredProject> projects, SdkOutput output)
     {
         if (output.IsSdkMissing)
         {
             return
             [
                 new Gap(
-                    root.At(root.FileAbove("global.json", root.Folder) ?? root.Folder),
-                    Option + "the required .NET SDK is not installed; nothing is restored.",
+                    root.CreatePosition(root.FindFileAbove("global.json", root.Folder) ?? root.Folder),
+                    MessagePrefix + "the required .NET SDK is not installed; nothing is restored.",
                     GapKind.Error
                 ),
             ];
         }
 
-        var errors = output.Errors();
+        var errors = output.ParseErrorCodes();
         ImmutableArray<Gap> gaps =
         [
             .. projects
                 .Where(p => errors.ContainsKey(p.Path))
                 .Select(p => new Gap(
-                    root.At(p.Path),
-                    $"{Option}restore failed for this project ({string.Join(", ", errors[p.Path])}); only local packages are used.",
+                    root.CreatePosition(p.Path),
+                    $"{MessagePrefix}restore failed for this project ({string.Join(", ", errors[p.Path])}); only local packages are used.",
                     GapKind.Error
                 )),
         ];
@@ -106,8 +114,8 @@ internal static class PackageRestore
             ?
             [
                 new Gap(
-                    root.At(projects[0].Path),
-                    $"{Option}the SDK exited with code {output.ExitCode}; only local packages are used.",
+                    root.CreatePosition(projects[0].Path),
+                    $"{MessagePrefix}the SDK exited with code {output.ExitCode}; only local packages are used.",
                     GapKind.Error
                 ),
             ]

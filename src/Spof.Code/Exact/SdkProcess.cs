@@ -18,10 +18,10 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
     /// <summary>
     /// Returns the distinct error codes in output order, by the full path of the reported file and of its project.
     /// </summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<string>> Errors()
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> ParseErrorCodes()
     {
         var errors = new Dictionary<string, List<string>>(ScanRoot.PathComparer);
-        foreach (Match line in ErrorLine().Matches(Text))
+        foreach (Match line in GetErrorLineRegex().Matches(Text))
         {
             // If a project cannot be opened, it is reported as the file, and the project is the one that requested it.
             foreach (
@@ -31,7 +31,7 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
                     .Distinct(ScanRoot.PathComparer)
             )
             {
-                var codes = errors.GetOrNew(file);
+                var codes = errors.GetOrAddNew(file);
                 if (!codes.Contains(line.Groups["code"].Value))
                 {
                     codes.Add(line.Groups["code"].Value);
@@ -50,7 +50,7 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
         @"^[ \t]*(?<file>[^\n]*?)(\(\d[\d,]*\))?\s?: error (?<code>[A-Za-z]+\d+):.*?(\[(?<project>[^\]\n]+?proj)(::[^\]\n]*)?\])?\r?$",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex ErrorLine();
+    private static partial Regex GetErrorLineRegex();
 }
 
 /// <summary>Runs the user's <c>dotnet</c> executable as a child process that is terminated when the scan ends.</summary>
@@ -66,7 +66,7 @@ internal static class SdkProcess
         CancellationToken cancellationToken
     )
     {
-        var start = new ProcessStartInfo(SdkLocation.DotnetHost())
+        var start = new ProcessStartInfo(SdkLocation.GetDotnetHostPath())
         {
             WorkingDirectory = workingFolder,
             RedirectStandardOutput = true,

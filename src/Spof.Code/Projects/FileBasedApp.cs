@@ -10,7 +10,7 @@ internal static class FileBasedApp
     /// <summary>The number of characters at the start of a file that are searched for directives.</summary>
     private const int HeaderLength = 32 * 1024;
 
-    private const string DefaultProperties =
+    private const string DefaultPropertyGroupXml =
         "<PropertyGroup><OutputType>Exe</OutputType><ImplicitUsings>enable</ImplicitUsings><Nullable>enable</Nullable>"
         + "<EnableDefaultCompileItems>false</EnableDefaultCompileItems></PropertyGroup>";
 
@@ -35,13 +35,13 @@ internal static class FileBasedApp
         var text = new StringBuilder(
             directives.Exists(d => d.Kind == "sdk") ? "<Project>" : "<Project Sdk=\"Microsoft.NET.Sdk\">"
         );
-        text.Append(DefaultProperties).Append(CreateItem("Compile", Exact.ProjectText.Escape(Path.GetFileName(path))));
+        text.Append(DefaultPropertyGroupXml).Append(CreateItem("Compile", Exact.MSBuildEscaping.Escape(Path.GetFileName(path))));
         var line = 1;
         foreach (var directive in directives.Where(d => d.Kind != Directive.Shebang))
         {
             text.Append('\n', directive.Line - line);
             line = directive.Line;
-            if (Translate(root, directive, Path.GetDirectoryName(path)!) is { } element)
+            if (ConvertDirectiveToXml(root, directive, Path.GetDirectoryName(path)!) is { } element)
             {
                 text.Append(element);
             }
@@ -49,8 +49,8 @@ internal static class FileBasedApp
             {
                 gaps.Add(
                     new Gap(
-                        root.At(path, line),
-                        $"Directive '#:{ProjectEvaluation.Shortened(directive.Kind)}' is invalid or not supported; it is ignored."
+                        root.CreatePosition(path, line),
+                        $"Directive '#:{ProjectEvaluation.TruncateAndRedact(directive.Kind)}' is invalid or not supported; it is ignored."
                     )
                 );
             }
@@ -59,7 +59,7 @@ internal static class FileBasedApp
         return XDocument.Parse(text.Append("</Project>").ToString(), LoadOptions.SetLineInfo);
     }
 
-    private static string? Translate(ScanRoot root, Directive directive, string folder)
+    private static string? ConvertDirectiveToXml(ScanRoot root, Directive directive, string folder)
     {
         var parts = directive.Value.Split(directive.Kind == "property" ? '=' : '@', 2, StringSplitOptions.TrimEntries);
         return (directive.Kind, parts) switch

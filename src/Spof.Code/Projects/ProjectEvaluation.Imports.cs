@@ -10,7 +10,7 @@ internal sealed partial class ProjectEvaluation
     /// <summary>
     /// Properties that point to MSBuild's own files. Imports that use them are skipped; their effect is built in.
     /// </summary>
-    private static readonly string[] BuildSystem =
+    private static readonly string[] BuildSystemPathMarkers =
     [
         "$(MSBuildToolsPath)",
         "$(MSBuildBinPath)",
@@ -19,39 +19,39 @@ internal sealed partial class ProjectEvaluation
         "$(NuGetPackageRoot)",
     ];
 
-    private readonly HashSet<string> _imported = new(ScanRoot.PathComparer);
+    private readonly HashSet<string> _importedPaths = new(ScanRoot.PathComparer);
 
-    private void ImportAbove(string file)
+    private void ImportNearestFileAbove(string file)
     {
-        EnterFile(_project);
+        SetCurrentFile(_projectPath);
         if (
             Expansion.Expand($"$([MSBuild]::GetPathOfFileAbove('{file}', '$(MSBuildProjectDirectory)'))") is
             { Text.Length: > 0 } path
         )
         {
-            ImportFile(path.Text, null, _project, [], 0);
+            ImportFile(path.Text, null, _projectPath, [], 0);
         }
     }
 
-    private void Import(XElement import, string file, IReadOnlyList<string> conditions, int depth)
+    private void VisitImport(XElement import, string file, IReadOnlyList<string> conditions, int depth)
     {
-        var written = import.AttributeText("Project") ?? "";
+        var written = import.GetAttributeValue("Project") ?? "";
 
-        if (BuildSystem.Any(p => written.Contains(p, StringComparison.OrdinalIgnoreCase)))
+        if (BuildSystemPathMarkers.Any(p => written.Contains(p, StringComparison.OrdinalIgnoreCase)))
         {
             return;
         }
 
-        var holds = IsTrue(import.AttributeText("Condition"));
-        if (holds == false)
+        var conditionResult = EvaluateCondition(import.GetAttributeValue("Condition"));
+        if (conditionResult == false)
         {
             return;
         }
 
         var path = Expansion.Expand(written);
-        if (holds is null || !path.IsUnderstood || path.Text.AsSpan().IndexOfAny('*', '?') >= 0)
+        if (conditionResult is null || !path.IsFullyExpanded || path.Text.AsSpan().IndexOfAny('*', '?') >= 0)
         {
-            Report(import, file, $"Import '{Shortened(written)}' cannot be evaluated and is not read.");
+            ReportGap(import, file, $"Import '{TruncateAndRedact(written)}' cannot be evaluated and is not read.");
             return;
         }
 
@@ -61,32 +61,32 @@ internal sealed partial class ProjectEvaluation
         }
 
         ImportFile(ScanRoot.Combine(Path.GetDirectoryName(file)!, path.Text), import, file, conditions, depth + 1);
-        EnterFile(file);
+        SetCurrentFile(file);
     }
 
     private void ImportFile(string path, XElement? import, string file, IReadOnlyList<string> conditions, int depth)
     {
         if (!_root.Contains(path))
         {
-            Report(import, file, $"Import of '{Path.GetFileName(path)}' is outside the scanned root; not followed.");
+            ReportGap(import, file, $"Import of '{Path.GetFileName(path)}' is outside the scanned root; not followed.");
             return;
         }
 
-        if (!_imported.Add(path))
+        if (!_importedPaths.Add(path))
         {
             return;
         }
 
-        if (_imported.Count > MaxImports)
+        if (_importedPaths.Count > MaxImports)
         {
-            Report(import, file, $"More than {MaxImports} files are imported; '{Path.GetFileName(path)}' is not read.");
+            ReportGap(import, file, $"More than {MaxImports} files are imported; '{Path.GetFileName(path)}' is not read.");
             return;
         }
 
         if (!File.Exists(path))
         {
             // The file often exists only after a restore or in another checkout. Imports guarded by Exists never get here.
-            Report(import, file, $"Imported file '{Path.GetFileName(path)}' does not exist.");
+            ReportGap(import, file, $"Imported file '{Path.GetFileName(path)}' does not exist.");
             return;
         }
 

@@ -7,7 +7,7 @@ namespace Spof.Code.Projects;
 /// <param name="Element">The item element.</param>
 /// <param name="File">The full path of the file that declares the item.</param>
 /// <param name="Conditions">The conditions of the enclosing groups and of the item, outermost first.</param>
-internal sealed record PendingItem(XElement Element, string File, IReadOnlyList<string> Conditions);
+internal sealed record UnevaluatedProjectItem(XElement Element, string File, IReadOnlyList<string> Conditions);
 
 /// <summary>
 /// Evaluates a project file and its imports for one target framework, setting properties in order and collecting items.
@@ -18,7 +18,7 @@ internal sealed partial class ProjectEvaluation
     private const int MaxDepth = 24;
 
     /// <summary>Properties that affect compilation. An unsupported expression in one of them is reported as a gap.</summary>
-    private static readonly HashSet<string> DecidingProperties = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> CompilationPropertyNames = new(StringComparer.OrdinalIgnoreCase)
     {
         "TargetFramework",
         "TargetFrameworks",
@@ -36,46 +36,46 @@ internal sealed partial class ProjectEvaluation
     };
 
     private readonly ScanRoot _root;
-    private readonly string _project;
+    private readonly string _projectPath;
     private readonly string _directory;
     private readonly XDocument _document;
     private readonly List<Gap> _gaps = [];
-    private readonly List<PendingItem> _items = [];
+    private readonly List<UnevaluatedProjectItem> _items = [];
     private readonly List<string> _sdks = [];
 
     private ProjectEvaluation(ScanRoot root, string project, XDocument document, string? solution, string? targetFramework)
     {
         _root = root;
-        _project = project;
+        _projectPath = project;
         _document = document;
         _directory = Path.GetDirectoryName(project)!;
-        Expansion = new Expansion(Properties, root);
-        Properties.Fix("Configuration", "Release");
-        Properties.Fix("Platform", "AnyCPU");
-        Properties.Fix("OS", "Unix");
-        Properties.Fix("MSBuildProjectDirectory", _directory);
-        Properties.Fix("MSBuildProjectFullPath", project);
-        Properties.Fix("MSBuildProjectFile", Path.GetFileName(project));
-        Properties.Fix("MSBuildProjectName", Path.GetFileNameWithoutExtension(project));
-        Properties.Fix("MSBuildProjectExtension", Path.GetExtension(project));
-        Properties.Fix("MSBuildRuntimeType", "Core");
+        Expansion = new MSBuildPropertyExpander(Properties, root);
+        Properties.SetGlobalProperty("Configuration", "Release");
+        Properties.SetGlobalProperty("Platform", "AnyCPU");
+        Properties.SetGlobalProperty("OS", "Unix");
+        Properties.SetGlobalProperty("MSBuildProjectDirectory", _directory);
+        Properties.SetGlobalProperty("MSBuildProjectFullPath", project);
+        Properties.SetGlobalProperty("MSBuildProjectFile", Path.GetFileName(project));
+        Properties.SetGlobalProperty("MSBuildProjectName", Path.GetFileNameWithoutExtension(project));
+        Properties.SetGlobalProperty("MSBuildProjectExtension", Path.GetExtension(project));
+        Properties.SetGlobalProperty("MSBuildRuntimeType", "Core");
         if (solution is not null)
         {
-            Properties.Fix("SolutionDir", Path.GetDirectoryName(solution)! + Path.DirectorySeparatorChar);
-            Properties.Fix("SolutionName", Path.GetFileNameWithoutExtension(solution));
+            Properties.SetGlobalProperty("SolutionDir", Path.GetDirectoryName(solution)! + Path.DirectorySeparatorChar);
+            Properties.SetGlobalProperty("SolutionName", Path.GetFileNameWithoutExtension(solution));
         }
 
         if (targetFramework is not null)
         {
-            Properties.Fix("TargetFramework", targetFramework);
+            Properties.SetGlobalProperty("TargetFramework", targetFramework);
         }
     }
 
-    public PropertyTable Properties { get; } = new();
+    public MSBuildPropertyTable Properties { get; } = new();
 
-    public Expansion Expansion { get; }
+    public MSBuildPropertyExpander Expansion { get; }
 
-    public IReadOnlyList<PendingItem> Items => _items;
+    public IReadOnlyList<UnevaluatedProjectItem> Items => _items;
 
     /// <summary>The names of the project SDKs, without versions. Empty for a non-SDK-style project.</summary>
     public IReadOnlyList<string> Sdks => _sdks;
@@ -90,7 +90,7 @@ internal sealed partial class ProjectEvaluation
     /// <param name="document">The parsed project file.</param>
     /// <param name="solution">The full path of the solution that lists the project, or null.</param>
     /// <param name="targetFramework">The framework to evaluate for, or null to use the one that the project specifies.</param>
-    public static ProjectEvaluation Run(
+    public static ProjectEvaluation Evaluate(
         ScanRoot root,
         string project,
         XDocument document,
@@ -99,33 +99,34 @@ internal sealed partial class ProjectEvaluation
     )
     {
         var evaluation = new ProjectEvaluation(root, project, document, solution, targetFramework);
-        evaluation.Run();
+        evaluation.Evaluate();
         return evaluation;
     }
 
     /// <summary>Evaluates an MSBuild condition. Returns null if its value is unknown.</summary>
-    public bool? IsTrue(string? condition) => Condition.Evaluate(condition, Expansion, _root, _directory);
+    public bool? EvaluateCondition(string? condition) =>
+        MSBuildConditionEvaluator.Evaluate(condition, Expansion, _root, _directory);
 
     /// <summary>Returns false if any condition is false, null if any other is unknown, and true otherwise.</summary>
-    public bool? AreTrue(IReadOnlyList<string> conditions)
+    public bool? EvaluateAllConditions(IReadOnlyList<string> conditions)
     {
-        bool? all = true;
+        bool? combined = true;
         foreach (var condition in conditions)
         {
-            var one = IsTrue(condition);
-            if (one == false)
+            var result = EvaluateCondition(condition);
+            if (result == false)
             {
                 return false;
             }
 
-            all = one is null ? null : all;
+            combined = result is null ? null : combined;
         }
 
-        return all;
+        return combined;
     }
 
     /// <summary>Sets the <c>MSBuildThisFile*</c> properties, which change with every import.</summary>
-    public void EnterFile(string file)
+    public void SetCurrentFile(string file)
     {
         Properties.Set("MSBuildThisFileFullPath", file);
         Properties.Set("MSBuildThisFile", Path.GetFileName(file));
@@ -133,7 +134,7 @@ internal sealed partial class ProjectEvaluation
         Properties.Set("MSBuildThisFileDirectory", Path.GetDirectoryName(file)! + Path.DirectorySeparatorChar);
     }
 
-    private void Run()
+    private void Evaluate()
     {
         var top = _document.Root;
         if (top is null || !top.Name.LocalName.Equals("Project", StringComparison.OrdinalIgnoreCase))
@@ -141,10 +142,10 @@ internal sealed partial class ProjectEvaluation
             throw new InvalidDataException("the root element is not 'Project'.");
         }
 
-        AddSdks(top, top.AttributeText("Sdk"));
+        AddSdks(top, top.GetAttributeValue("Sdk"));
         foreach (var element in top.Descendants().Where(e => e.Name.LocalName is "Sdk" or "Import"))
         {
-            AddSdks(element, element.AttributeText(element.Name.LocalName == "Sdk" ? "Name" : "Sdk"));
+            AddSdks(element, element.GetAttributeValue(element.Name.LocalName == "Sdk" ? "Name" : "Sdk"));
         }
 
         if (_sdks.Count > 0)
@@ -156,18 +157,18 @@ internal sealed partial class ProjectEvaluation
             Properties.Set("BaseIntermediateOutputPath", "obj/");
             Properties.Set("IntermediateOutputPath", "obj/Release/");
             Properties.Set("MSBuildProjectExtensionsPath", "obj/");
-            ImportAbove("Directory.Build.props");
-            ImportAbove("Directory.Packages.props");
+            ImportNearestFileAbove("Directory.Build.props");
+            ImportNearestFileAbove("Directory.Packages.props");
         }
 
-        Visit(top, _project, [], 0);
+        Visit(top, _projectPath, [], 0);
         if (_sdks.Count > 0)
         {
             Properties.SetDefault(
                 "TargetFrameworkIdentifier",
                 Expansion.Expand("$([MSBuild]::GetTargetFrameworkIdentifier('$(TargetFramework)'))").Text
             );
-            ImportAbove("Directory.Build.targets");
+            ImportNearestFileAbove("Directory.Build.targets");
         }
     }
 
@@ -176,16 +177,16 @@ internal sealed partial class ProjectEvaluation
         foreach (var name in (names ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
         {
             var slash = name.IndexOf('/');
-            var plain = slash < 0 ? name : name[..slash];
-            if (!_sdks.Contains(plain, StringComparer.OrdinalIgnoreCase))
+            var sdkName = slash < 0 ? name : name[..slash];
+            if (!_sdks.Contains(sdkName, StringComparer.OrdinalIgnoreCase))
             {
-                _sdks.Add(plain);
-                if (!SdkNames.IsKnown(plain))
+                _sdks.Add(sdkName);
+                if (!KnownProjectSdks.IsKnown(sdkName))
                 {
-                    Report(
+                    ReportGap(
                         element,
-                        _project,
-                        $"SDK '{Shortened(plain)}' is not a .NET SDK; its additions to the project are not read."
+                        _projectPath,
+                        $"SDK '{TruncateAndRedact(sdkName)}' is not a .NET SDK; its additions to the project are not read."
                     );
                 }
             }
@@ -196,11 +197,11 @@ internal sealed partial class ProjectEvaluation
     {
         if (depth > MaxDepth)
         {
-            Report(parent, file, "Elements are nested too deeply; the inner ones are not read.");
+            ReportGap(parent, file, "Elements are nested too deeply; the inner ones are not read.");
             return;
         }
 
-        EnterFile(file);
+        SetCurrentFile(file);
         foreach (var element in parent.Elements())
         {
             switch (element.Name.LocalName.ToUpperInvariant())
@@ -211,18 +212,18 @@ internal sealed partial class ProjectEvaluation
                 case "ITEMGROUP":
                     AddItems(element, file, conditions);
                     break;
-                case "IMPORT" when element.AttributeText("Sdk") is null:
-                    Import(element, file, conditions, depth);
+                case "IMPORT" when element.GetAttributeValue("Sdk") is null:
+                    VisitImport(element, file, conditions, depth);
                     break;
                 case "IMPORTGROUP":
-                    if (IsTrueOrReport(element, file) == true)
+                    if (EvaluateConditionOrReportGap(element, file) == true)
                     {
                         Visit(element, file, conditions, depth + 1);
                     }
 
                     break;
                 case "CHOOSE":
-                    Choose(element, file, conditions, depth);
+                    VisitChoose(element, file, conditions, depth);
                     break;
                 case "TARGET":
                     ReportGeneratedSources(element, file);
@@ -233,8 +234,8 @@ internal sealed partial class ProjectEvaluation
 
     private void SetProperties(XElement group, string file)
     {
-        var groupHolds = IsTrue(group.AttributeText("Condition"));
-        if (groupHolds == false)
+        var groupCondition = EvaluateCondition(group.GetAttributeValue("Condition"));
+        if (groupCondition == false)
         {
             return;
         }
@@ -242,26 +243,30 @@ internal sealed partial class ProjectEvaluation
         foreach (var property in group.Elements())
         {
             var name = property.Name.LocalName;
-            var holds = IsTrue(property.AttributeText("Condition"));
-            if (holds == false)
+            var propertyCondition = EvaluateCondition(property.GetAttributeValue("Condition"));
+            if (propertyCondition == false)
             {
                 continue;
             }
 
-            if (groupHolds is null || holds is null)
+            if (groupCondition is null || propertyCondition is null)
             {
-                if (DecidingProperties.Contains(name))
+                if (CompilationPropertyNames.Contains(name))
                 {
-                    Report(property, file, $"Condition of property '{name}' cannot be evaluated; the property is unchanged.");
+                    ReportGap(property, file, $"Condition of property '{name}' cannot be evaluated; the property is unchanged.");
                 }
 
                 continue;
             }
 
             var value = Expansion.Expand(property.Value.Trim());
-            if (!value.IsUnderstood && DecidingProperties.Contains(name))
+            if (!value.IsFullyExpanded && CompilationPropertyNames.Contains(name))
             {
-                Report(property, file, $"Property '{name}' uses '{Shortened(value.NotUnderstood!)}', which cannot be evaluated.");
+                ReportGap(
+                    property,
+                    file,
+                    $"Property '{name}' uses '{TruncateAndRedact(value.UnsupportedExpression!)}', which cannot be evaluated."
+                );
             }
 
             Properties.Set(name, value);
@@ -270,26 +275,26 @@ internal sealed partial class ProjectEvaluation
 
     private void AddItems(XElement group, string file, IReadOnlyList<string> outer)
     {
-        var conditions = With(outer, group);
+        var conditions = AppendCondition(outer, group);
         foreach (var item in group.Elements())
         {
-            _items.Add(new PendingItem(item, file, With(conditions, item)));
+            _items.Add(new UnevaluatedProjectItem(item, file, AppendCondition(conditions, item)));
         }
     }
 
-    private static IReadOnlyList<string> With(IReadOnlyList<string> conditions, XElement element) =>
-        element.AttributeText("Condition") is { Length: > 0 } own ? [.. conditions, own] : conditions;
+    private static IReadOnlyList<string> AppendCondition(IReadOnlyList<string> conditions, XElement element) =>
+        element.GetAttributeValue("Condition") is { Length: > 0 } own ? [.. conditions, own] : conditions;
 
-    private void Choose(XElement choose, string file, IReadOnlyList<string> conditions, int depth)
+    private void VisitChoose(XElement choose, string file, IReadOnlyList<string> conditions, int depth)
     {
         foreach (var branch in choose.Elements())
         {
-            var holds = branch.Name.LocalName.Equals("Otherwise", StringComparison.OrdinalIgnoreCase)
+            var conditionResult = branch.Name.LocalName.Equals("Otherwise", StringComparison.OrdinalIgnoreCase)
                 ? true
-                : IsTrueOrReport(branch, file);
-            if (holds != false)
+                : EvaluateConditionOrReportGap(branch, file);
+            if (conditionResult != false)
             {
-                if (holds == true)
+                if (conditionResult == true)
                 {
                     Visit(branch, file, conditions, depth + 1);
                 }
@@ -304,36 +309,42 @@ internal sealed partial class ProjectEvaluation
     {
         var compileItem = target
             .Descendants()
-            .FirstOrDefault(e => e.Name.LocalName == "Compile" && e.AttributeText("Include") is not null);
+            .FirstOrDefault(e => e.Name.LocalName == "Compile" && e.GetAttributeValue("Include") is not null);
         if (compileItem is not null)
         {
-            Report(
+            ReportGap(
                 compileItem,
                 file,
-                $"Target '{target.AttributeText("Name")}' adds sources during the build; targets are not run."
+                $"Target '{target.GetAttributeValue("Name")}' adds sources during the build; targets are not run."
             );
         }
     }
 
-    private bool? IsTrueOrReport(XElement element, string file)
+    private bool? EvaluateConditionOrReportGap(XElement element, string file)
     {
-        var holds = IsTrue(element.AttributeText("Condition"));
-        if (holds is null)
+        var conditionResult = EvaluateCondition(element.GetAttributeValue("Condition"));
+        if (conditionResult is null)
         {
-            Report(element, file, $"Condition of '{element.Name.LocalName}' cannot be evaluated; its content is not read.");
+            ReportGap(element, file, $"Condition of '{element.Name.LocalName}' cannot be evaluated; its content is not read.");
         }
 
-        return holds;
+        return conditionResult;
     }
 
-    private void Report(XObject? node, string file, string reason) =>
+    private void ReportGap(XObject? node, string file, string reason) =>
         _gaps.Add(
-            new Gap(node is null ? _root.At(file) : _root.At(file, SafeXml.Line(node), SafeXml.Column(node)), reason)
+            new Gap(
+                node is null
+                    ? _root.CreatePosition(file)
+                    : _root.CreatePosition(file, SafeXml.GetLineNumber(node), SafeXml.GetColumnNumber(node)),
+                reason
+            )
             {
                 Subject = GapSubject.ProjectStatement,
             }
         );
 
     /// <summary>Truncates an expression to 80 characters and masks possible secrets, for use in a message.</summary>
-    internal static string Shortened(string text) => ShownText.Expression(text.Length <= 80 ? text : text[..77] + "...");
+    internal static string TruncateAndRedact(string text) =>
+        LiteralRedactor.RedactMSBuildExpression(text.Length <= 80 ? text : text[..77] + "...");
 }

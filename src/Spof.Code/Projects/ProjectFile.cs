@@ -13,7 +13,7 @@ internal sealed record PackageReference(string Id, string? Version, bool IsPriva
     /// <summary>
     /// Whether central package management is enabled but specifies no version, so no local version can be chosen.
     /// </summary>
-    public bool HasNoVersion { get; init; }
+    public bool IsMissingCentralVersion { get; init; }
 }
 
 /// <summary>Represents an MSBuild <c>Using</c> item.</summary>
@@ -54,13 +54,13 @@ internal sealed record ProjectFile
     public string? ChosenFramework { get; init; }
 
     /// <summary>The frameworks of a multi-targeted project that are not analyzed.</summary>
-    public ImmutableArray<OtherFramework> OtherFrameworks { get; init; } = [];
+    public ImmutableArray<UnselectedTargetFramework> UnselectedFrameworks { get; init; } = [];
 
     /// <summary>The loader that read the project: <c>source</c> or <c>exact</c>.</summary>
     public string Loader { get; init; } = "source";
 
     /// <summary>The reason that the source loader was used although a build was requested, or null.</summary>
-    public string? LoaderReason { get; init; }
+    public string? SourceFallbackReason { get; init; }
 
     public OutputKind OutputKind { get; init; } = OutputKind.DynamicallyLinkedLibrary;
 
@@ -79,20 +79,20 @@ internal sealed record ProjectFile
     public ImmutableArray<string> Sources { get; init; } = [];
 
     /// <summary>The full paths of the Razor components, views and import files, in a deterministic order.</summary>
-    public ImmutableArray<string> Pages { get; init; } = [];
+    public ImmutableArray<string> RazorFilePaths { get; init; } = [];
 
-    public ImmutableArray<GeneratedSource> Generated { get; init; } = [];
+    public ImmutableArray<GeneratedSource> GeneratedSources { get; init; } = [];
 
     /// <summary>The full path of the intermediate output folder, usually <c>obj</c>.</summary>
     public required string IntermediateFolder { get; init; }
 
     /// <summary>The full paths of sources in the repository that a previous build generated, in order of preference.</summary>
-    public ImmutableArray<string> GeneratedBefore { get; init; } = [];
+    public ImmutableArray<string> PreviouslyGeneratedSources { get; init; } = [];
 
     public ImmutableArray<GlobalUsing> Usings { get; init; } = [];
 
     /// <summary>The assembly names from the project's <c>InternalsVisibleTo</c> items.</summary>
-    public ImmutableArray<string> Friends { get; init; } = [];
+    public ImmutableArray<string> FriendAssemblyNames { get; init; } = [];
 
     /// <summary>The full paths of the referenced C# projects inside the scan root.</summary>
     public ImmutableArray<string> ProjectReferences { get; init; } = [];
@@ -112,7 +112,7 @@ internal sealed record ProjectFile
     /// The full paths of the catalog files that the build passes to the analyzers, including files outside the scan root.
     /// Empty if no build was requested.
     /// </summary>
-    public ImmutableArray<string> GivenCatalogues { get; init; } = [];
+    public ImmutableArray<string> BuildCatalogPaths { get; init; } = [];
 
     /// <summary>Whether the project compiles against ASP.NET Core.</summary>
     public bool UsesAspNetCore { get; init; }

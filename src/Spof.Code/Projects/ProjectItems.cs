@@ -5,33 +5,38 @@ internal sealed class ProjectItems
 {
     private readonly ScanRoot _root;
     private readonly ProjectEvaluation _evaluation;
-    private readonly EarlierBuild _earlier;
+    private readonly ExistingBuildOutput _buildOutput;
     private readonly Func<string, bool> _isExcluded;
     private readonly List<Gap> _gaps = [];
-    private readonly ItemText _text;
-    private readonly SourceItems _sources;
+    private readonly ProjectItemReader _itemReader;
+    private readonly SourceFileCollector _sources;
     private readonly Dictionary<string, PackageReference> _packages = new(StringComparer.OrdinalIgnoreCase);
-    private readonly Dictionary<string, PendingItem> _unversioned = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, UnevaluatedProjectItem> _itemsWithoutVersion = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, string?> _centralVersions = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> _projectReferences = new(ScanRoot.PathComparer);
     private readonly HashSet<string> _assemblies = new(ScanRoot.PathComparer);
     private readonly HashSet<string> _frameworkReferences = new(StringComparer.OrdinalIgnoreCase);
-    private readonly SortedSet<string> _friends = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _friendAssemblyNames = new(StringComparer.Ordinal);
     private readonly List<GlobalUsing> _usings = [];
 
-    private ProjectItems(ScanRoot root, ProjectEvaluation evaluation, EarlierBuild earlier, Func<string, bool> isExcluded)
+    private ProjectItems(
+        ScanRoot root,
+        ProjectEvaluation evaluation,
+        ExistingBuildOutput buildOutput,
+        Func<string, bool> isExcluded
+    )
     {
         _root = root;
         _evaluation = evaluation;
-        _earlier = earlier;
+        _buildOutput = buildOutput;
         _isExcluded = isExcluded;
-        _text = new ItemText(root, evaluation, _gaps);
-        _sources = new SourceItems(root, evaluation, _text, isExcluded, _gaps);
+        _itemReader = new ProjectItemReader(root, evaluation, _gaps);
+        _sources = new SourceFileCollector(root, evaluation, _itemReader, isExcluded, _gaps);
     }
 
     public ImmutableArray<string> Sources => _sources.Paths;
 
-    public ImmutableArray<string> Pages => _sources.Pages;
+    public ImmutableArray<string> RazorFilePaths => _sources.RazorFilePaths;
 
     public ImmutableArray<string> ProjectReferences => [.. _projectReferences.Order(StringComparer.Ordinal)];
 
@@ -39,7 +44,7 @@ internal sealed class ProjectItems
 
     public IReadOnlySet<string> FrameworkReferences => _frameworkReferences;
 
-    public ImmutableArray<string> Friends => [.. _friends];
+    public ImmutableArray<string> FriendAssemblyNames => [.. _friendAssemblyNames];
 
     public IReadOnlyList<GlobalUsing> Usings => _usings;
 
@@ -54,26 +59,26 @@ internal sealed class ProjectItems
     /// <param name="root">The scan root.</param>
     /// <param name="evaluation">The evaluated properties and the unevaluated items.</param>
     /// <param name="usings">The implicit usings of the project SDKs.</param>
-    /// <param name="earlier">The output of a previous build.</param>
+    /// <param name="buildOutput">The output of a previous build.</param>
     /// <param name="isExcluded">Returns true for a full path that the user excluded.</param>
     public static ProjectItems Evaluate(
         ScanRoot root,
         ProjectEvaluation evaluation,
         IEnumerable<GlobalUsing> usings,
-        EarlierBuild earlier,
+        ExistingBuildOutput buildOutput,
         Func<string, bool> isExcluded
     )
     {
-        var items = new ProjectItems(root, evaluation, earlier, isExcluded);
+        var items = new ProjectItems(root, evaluation, buildOutput, isExcluded);
         items._usings.AddRange(usings);
-        items._sources.AddDefaults();
+        items._sources.AddDefaultItems();
         foreach (var item in evaluation.Items)
         {
-            items.Apply(item);
+            items.ApplyItem(item);
         }
 
         items.AddLegacyPackages();
-        items.ReportUnversioned();
+        items.ReportMissingCentralVersions();
         return items;
     }
 
@@ -91,23 +96,23 @@ internal sealed class ProjectItems
             }
             : package with
             {
-                HasNoVersion = HasCentralVersions && _unversioned.ContainsKey(package.Id),
+                IsMissingCentralVersion = HasCentralVersions && _itemsWithoutVersion.ContainsKey(package.Id),
             };
     }
 
     /// <summary>Reports each package that has no centrally managed version, which would fail a real build.</summary>
-    private void ReportUnversioned()
+    private void ReportMissingCentralVersions()
     {
-        foreach (var package in Packages.Where(p => p.HasNoVersion))
+        foreach (var package in Packages.Where(p => p.IsMissingCentralVersion))
         {
-            _text.Report(
-                _unversioned[package.Id],
+            _itemReader.ReportGap(
+                _itemsWithoutVersion[package.Id],
                 $"Package '{package.Id}' has no version: versions are managed centrally, and it has no PackageVersion item."
             );
         }
     }
 
-    private void Apply(PendingItem item)
+    private void ApplyItem(UnevaluatedProjectItem item)
     {
         var kind = item.Element.Name.LocalName.ToUpperInvariant();
         if (
@@ -129,18 +134,18 @@ internal sealed class ProjectItems
             return;
         }
 
-        _evaluation.EnterFile(item.File);
-        var holds = _evaluation.AreTrue(item.Conditions);
-        if (holds == false)
+        _evaluation.SetCurrentFile(item.File);
+        var conditionResult = _evaluation.EvaluateAllConditions(item.Conditions);
+        if (conditionResult == false)
         {
             return;
         }
 
-        if (holds is null)
+        if (conditionResult is null)
         {
             // An extra reference is harmless, but an extra source file is not.
             var isSource = kind == "COMPILE";
-            _text.Report(
+            _itemReader.ReportGap(
                 item,
                 $"Condition of '{item.Element.Name.LocalName}' cannot be evaluated; the item is {(isSource ? "excluded" : "included")}."
             );
@@ -153,7 +158,7 @@ internal sealed class ProjectItems
         switch (kind)
         {
             case "COMPILE":
-                _sources.Apply(item);
+                _sources.ApplyCompileItem(item);
                 break;
             case "USING":
                 ApplyUsing(item);
@@ -162,28 +167,32 @@ internal sealed class ProjectItems
                 ApplyProjectReference(item);
                 break;
             case "PACKAGEREFERENCE" or "GLOBALPACKAGEREFERENCE":
-                ApplyPackage(item, kind == "GLOBALPACKAGEREFERENCE");
+                ApplyPackageReference(item, kind == "GLOBALPACKAGEREFERENCE");
                 break;
             case "PACKAGEVERSION":
-                foreach (var id in _text.List(item, "Include").Concat(_text.List(item, "Update")))
+                foreach (
+                    var id in _itemReader.ReadListAttribute(item, "Include").Concat(_itemReader.ReadListAttribute(item, "Update"))
+                )
                 {
-                    _centralVersions[id] = _text.MetadataValue(item, "Version") ?? _centralVersions.GetValueOrDefault(id);
+                    _centralVersions[id] = _itemReader.GetMetadataValue(item, "Version")
+                        ?? _centralVersions.GetValueOrDefault(id);
                 }
 
                 break;
             case "FRAMEWORKREFERENCE":
-                _frameworkReferences.UnionWith(_text.List(item, "Include"));
-                _frameworkReferences.ExceptWith(_text.List(item, "Remove"));
+                _frameworkReferences.UnionWith(_itemReader.ReadListAttribute(item, "Include"));
+                _frameworkReferences.ExceptWith(_itemReader.ReadListAttribute(item, "Remove"));
                 break;
             case "REFERENCE":
-                ApplyAssembly(item);
+                ApplyAssemblyReference(item);
                 break;
             case "INTERNALSVISIBLETO":
-                _friends.UnionWith(_text.List(item, "Include"));
+                _friendAssemblyNames.UnionWith(_itemReader.ReadListAttribute(item, "Include"));
                 break;
             case "PROTOBUF"
-                when item.Element.AttributeText("Include") is not null && !_text.List(item, "Include").All(WasGenerated):
-                _text.Report(
+                when item.Element.GetAttributeValue("Include") is not null
+                    && !_itemReader.ReadListAttribute(item, "Include").All(HasGeneratedSources):
+                _itemReader.ReportGap(
                     item,
                     "Code that the build generates from .proto files is not read, so gRPC calls are matched by name.",
                     GapKind.Note
@@ -193,79 +202,83 @@ internal sealed class ProjectItems
     }
 
     /// <summary>Returns true if a previous build generated a source for every file that matches the pattern.</summary>
-    private bool WasGenerated(string include)
+    private bool HasGeneratedSources(string include)
     {
-        var pattern = PathPattern.Parse(_evaluation.Directory, include);
+        var pattern = MSBuildGlob.Parse(_evaluation.Directory, include);
         if (pattern.IsLiteral || !_root.Contains(pattern.Folder))
         {
-            return _earlier.HasSourceOf(include);
+            return _buildOutput.HasSourceGeneratedFrom(include);
         }
 
         string[] files =
         [
-            .. new FolderWalk(_root, _gaps) { Skip = _isExcluded }
-                .Files(pattern.Folder)
+            .. new FolderWalker(_root, _gaps) { ShouldSkipFolder = _isExcluded }
+                .EnumerateFiles(pattern.Folder)
                 .Where(pattern.Matches),
         ];
-        return files.Length > 0 && files.All(_earlier.HasSourceOf);
+        return files.Length > 0 && files.All(_buildOutput.HasSourceGeneratedFrom);
     }
 
-    private void ApplyUsing(PendingItem item)
+    private void ApplyUsing(UnevaluatedProjectItem item)
     {
-        foreach (var name in _text.List(item, "Remove"))
+        foreach (var name in _itemReader.ReadListAttribute(item, "Remove"))
         {
             _usings.RemoveAll(u => u.Name == name);
         }
 
-        var isStatic = _text.MetadataValue(item, "Static") is { } s && s.Equals("true", StringComparison.OrdinalIgnoreCase);
-        foreach (var name in _text.List(item, "Include"))
+        var isStatic =
+            _itemReader.GetMetadataValue(item, "Static") is { } s && s.Equals("true", StringComparison.OrdinalIgnoreCase);
+        foreach (var name in _itemReader.ReadListAttribute(item, "Include"))
         {
-            _usings.Add(new GlobalUsing(name, _text.MetadataValue(item, "Alias"), isStatic));
+            _usings.Add(new GlobalUsing(name, _itemReader.GetMetadataValue(item, "Alias"), isStatic));
         }
     }
 
-    private void ApplyProjectReference(PendingItem item)
+    private void ApplyProjectReference(UnevaluatedProjectItem item)
     {
-        foreach (var path in _text.List(item, "Remove"))
+        foreach (var path in _itemReader.ReadListAttribute(item, "Remove"))
         {
             _projectReferences.Remove(ScanRoot.Combine(_evaluation.Directory, path));
         }
 
         // Analyzers and references that only define the build order are not part of the program.
         if (
-            _text.MetadataValue(item, "ReferenceOutputAssembly") is { } output
+            _itemReader.GetMetadataValue(item, "ReferenceOutputAssembly") is { } output
             && output.Equals("false", StringComparison.OrdinalIgnoreCase)
         )
         {
             return;
         }
 
-        foreach (var text in _text.List(item, "Include"))
+        foreach (var text in _itemReader.ReadListAttribute(item, "Include"))
         {
             var path = ScanRoot.Combine(_evaluation.Directory, text);
             if (text.AsSpan().IndexOfAny('*', '?') >= 0)
             {
-                var pattern = PathPattern.Parse(_evaluation.Directory, text);
+                var pattern = MSBuildGlob.Parse(_evaluation.Directory, text);
                 if (_root.Contains(pattern.Folder))
                 {
                     _projectReferences.UnionWith(
-                        new FolderWalk(_root, _gaps) { Skip = _isExcluded }
-                            .Files(pattern.Folder)
+                        new FolderWalker(_root, _gaps) { ShouldSkipFolder = _isExcluded }
+                            .EnumerateFiles(pattern.Folder)
                             .Where(f => f.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) && pattern.Matches(f))
                     );
                 }
             }
             else if (!_root.Contains(path))
             {
-                _text.Report(item, $"Referenced project '{Path.GetFileName(path)}' is outside the scanned root; not followed.");
+                _itemReader.ReportGap(
+                    item,
+                    $"Referenced project '{Path.GetFileName(path)}' is outside the scanned root; not followed."
+                );
             }
             else if (!path.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase))
             {
-                _text.Report(item, $"Referenced project '{_root.Relative(path)}' is not a C# project; not read.");
+                _itemReader.ReportGap(item, $"Referenced project '{_root.GetRelativePath(path)}' is not a C# project; not read.");
             }
             else if (!File.Exists(path))
             {
-                _text.Report(item, $"Referenced project '{_root.Relative(path)}' does not exist.", GapKind.Error);
+                _itemReader.ReportGap(item, $"Referenced project '{_root.GetRelativePath(path)}' does not exist.", GapKind.Error);
             }
             else
             {
@@ -274,30 +287,30 @@ internal sealed class ProjectItems
         }
     }
 
-    private void ApplyPackage(PendingItem item, bool isGlobal)
+    private void ApplyPackageReference(UnevaluatedProjectItem item, bool isGlobal)
     {
-        foreach (var id in _text.List(item, "Remove"))
+        foreach (var id in _itemReader.ReadListAttribute(item, "Remove"))
         {
             _packages.Remove(id);
         }
 
-        var version = _text.MetadataValue(item, "VersionOverride") ?? _text.MetadataValue(item, "Version");
+        var version = _itemReader.GetMetadataValue(item, "VersionOverride") ?? _itemReader.GetMetadataValue(item, "Version");
         var isPrivate =
             isGlobal
             || (
-                _text.MetadataValue(item, "PrivateAssets") is { } assets
+                _itemReader.GetMetadataValue(item, "PrivateAssets") is { } assets
                 && assets.Equals("all", StringComparison.OrdinalIgnoreCase)
             );
-        foreach (var id in _text.List(item, "Include"))
+        foreach (var id in _itemReader.ReadListAttribute(item, "Include"))
         {
             _packages[id] = new PackageReference(id, version, isPrivate);
-            if (item.Element.Metadata("Version") is null && item.Element.Metadata("VersionOverride") is null)
+            if (item.Element.GetItemMetadata("Version") is null && item.Element.GetItemMetadata("VersionOverride") is null)
             {
-                _unversioned[id] = item;
+                _itemsWithoutVersion[id] = item;
             }
         }
 
-        foreach (var id in _text.List(item, "Update"))
+        foreach (var id in _itemReader.ReadListAttribute(item, "Update"))
         {
             if (_packages.TryGetValue(id, out var known))
             {
@@ -306,9 +319,9 @@ internal sealed class ProjectItems
         }
     }
 
-    private void ApplyAssembly(PendingItem item)
+    private void ApplyAssemblyReference(UnevaluatedProjectItem item)
     {
-        if (_text.MetadataValue(item, "HintPath") is { Length: > 0 } hint)
+        if (_itemReader.GetMetadataValue(item, "HintPath") is { Length: > 0 } hint)
         {
             var path = ScanRoot.Combine(_evaluation.Directory, hint);
             if (_root.Contains(path) && File.Exists(path))
@@ -331,9 +344,9 @@ internal sealed class ProjectItems
             var package in SafeXml.LoadOrReport(_root, path, _gaps)?.Descendants().Where(e => e.Name.LocalName == "package") ?? []
         )
         {
-            if (package.AttributeText("id") is { Length: > 0 } id)
+            if (package.GetAttributeValue("id") is { Length: > 0 } id)
             {
-                _packages[id] = new PackageReference(id, package.AttributeText("version"), IsPrivate: false);
+                _packages[id] = new PackageReference(id, package.GetAttributeValue("version"), IsPrivate: false);
             }
         }
     }

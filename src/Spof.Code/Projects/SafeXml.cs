@@ -38,8 +38,8 @@ internal static class SafeXml
         {
             gaps.Add(
                 new Gap(
-                    root.At(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
-                    $"File cannot be read: {Reasons.ReasonOfException(e)}.",
+                    root.CreatePosition(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
+                    $"File cannot be read: {FileReadErrors.Describe(e)}.",
                     GapKind.Error
                 )
             );
@@ -48,12 +48,12 @@ internal static class SafeXml
     }
 
     /// <summary>Returns the one-based line number of an element or attribute.</summary>
-    public static int Line(XObject node) => ((IXmlLineInfo)node).HasLineInfo() ? ((IXmlLineInfo)node).LineNumber : 1;
+    public static int GetLineNumber(XObject node) => ((IXmlLineInfo)node).HasLineInfo() ? ((IXmlLineInfo)node).LineNumber : 1;
 
-    public static int Column(XObject node) => ((IXmlLineInfo)node).HasLineInfo() ? ((IXmlLineInfo)node).LinePosition : 1;
+    public static int GetColumnNumber(XObject node) => ((IXmlLineInfo)node).HasLineInfo() ? ((IXmlLineInfo)node).LinePosition : 1;
 
     /// <summary>Returns the value of an attribute, or null. As in MSBuild, the name is not case-sensitive.</summary>
-    public static string? AttributeText(this XElement element, string name)
+    public static string? GetAttributeValue(this XElement element, string name)
     {
         foreach (var attribute in element.Attributes())
         {
@@ -67,9 +67,9 @@ internal static class SafeXml
     }
 
     /// <summary>Returns item metadata that is written as an attribute or as a child element, or null if there is none.</summary>
-    public static string? Metadata(this XElement element, string name)
+    public static string? GetItemMetadata(this XElement element, string name)
     {
-        if (element.AttributeText(name) is { } attribute)
+        if (element.GetAttributeValue(name) is { } attribute)
         {
             return attribute;
         }

@@ -5,7 +5,7 @@ namespace Spof.Code.Projects;
 /// <summary>Provides the usings that the props files of each SDK add when <c>ImplicitUsings</c> is enabled.</summary>
 internal static class SdkUsings
 {
-    private static readonly string[] Base =
+    private static readonly string[] BaseNamespaces =
     [
         "System",
         "System.Collections.Generic",
@@ -16,7 +16,7 @@ internal static class SdkUsings
         "System.Threading.Tasks",
     ];
 
-    private static readonly string[] Web =
+    private static readonly string[] WebNamespaces =
     [
         "System.Net.Http.Json",
         "Microsoft.AspNetCore.Builder",
@@ -29,7 +29,7 @@ internal static class SdkUsings
         "Microsoft.Extensions.Logging",
     ];
 
-    private static readonly string[] Worker =
+    private static readonly string[] WorkerNamespaces =
     [
         "Microsoft.Extensions.Configuration",
         "Microsoft.Extensions.DependencyInjection",
@@ -37,16 +37,16 @@ internal static class SdkUsings
         "Microsoft.Extensions.Logging",
     ];
 
-    private static readonly string[] BlazorWebAssembly =
+    private static readonly string[] BlazorWebAssemblyNamespaces =
     [
         "Microsoft.Extensions.Configuration",
         "Microsoft.Extensions.DependencyInjection",
         "Microsoft.Extensions.Logging",
     ];
 
-    public static IEnumerable<GlobalUsing> ImplicitUsings(
+    public static IEnumerable<GlobalUsing> GetImplicitUsings(
         IReadOnlyList<string> sdks,
-        PropertyTable properties,
+        MSBuildPropertyTable properties,
         NuGetFramework framework
     )
     {
@@ -55,15 +55,17 @@ internal static class SdkUsings
             return [];
         }
 
-        var names = Base.Where(n => n != "System.Net.Http" || framework.Framework != FrameworkConstants.FrameworkIdentifiers.Net);
+        var names = BaseNamespaces.Where(n =>
+            n != "System.Net.Http" || framework.Framework != FrameworkConstants.FrameworkIdentifiers.Net
+        );
         foreach (var sdk in sdks)
         {
             names = names.Concat(
                 sdk.ToUpperInvariant() switch
                 {
-                    "MICROSOFT.NET.SDK.WEB" => Web,
-                    "MICROSOFT.NET.SDK.WORKER" => Worker,
-                    "MICROSOFT.NET.SDK.BLAZORWEBASSEMBLY" => BlazorWebAssembly,
+                    "MICROSOFT.NET.SDK.WEB" => WebNamespaces,
+                    "MICROSOFT.NET.SDK.WORKER" => WorkerNamespaces,
+                    "MICROSOFT.NET.SDK.BLAZORWEBASSEMBLY" => BlazorWebAssemblyNamespaces,
                     _ => [],
                 }
             );

@@ -12,10 +12,12 @@ internal static class TargetFrameworks
     private static readonly FrameworkReducer Reducer = new();
 
     /// <summary>The frameworks whose assemblies the SDK accepts, with a warning, if a package has no compatible ones.</summary>
-    private static readonly NuGetFramework[] LastResort = [CommonFrameworks.Net481];
+    private static readonly NuGetFramework[] AssetTargetFallbacks = [CommonFrameworks.Net481];
 
     /// <summary>The versions that have an <c>_OR_GREATER</c> symbol. The symbols of .NET 5 and later are computed.</summary>
-    private static readonly Dictionary<string, (string Prefix, string[] Versions)> Symbols = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, (string Prefix, string[] Versions)> SymbolVersionsByFramework = new(
+        StringComparer.Ordinal
+    )
     {
         [FrameworkIdentifiers.NetStandard] = ("NETSTANDARD", ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5", "1.6", "2.0", "2.1"]),
         [FrameworkIdentifiers.Net] = (
@@ -36,7 +38,9 @@ internal static class TargetFrameworks
         try
         {
             var framework = NuGetFramework.Parse(moniker.Trim());
-            return Symbols.ContainsKey(framework.Framework) && framework.Version.Major <= HighestMajorVersion ? framework : null;
+            return SymbolVersionsByFramework.ContainsKey(framework.Framework) && framework.Version.Major <= HighestMajorVersion
+                ? framework
+                : null;
         }
         catch (Exception problem) when (problem is ArgumentException or IndexOutOfRangeException or FrameworkException)
         {
@@ -45,18 +49,18 @@ internal static class TargetFrameworks
         }
     }
 
-    public static bool CanUse(this NuGetFramework framework, NuGetFramework other) =>
+    public static bool CanReference(this NuGetFramework framework, NuGetFramework other) =>
         DefaultCompatibilityProvider.Instance.IsCompatible(framework, other);
 
     /// <summary>Returns the nearest candidate whose assemblies the framework can reference, or null if there is none.</summary>
-    public static NuGetFramework? Nearest(this NuGetFramework framework, IEnumerable<NuGetFramework> candidates) =>
-        Reducer.GetNearest(new AssetTargetFallbackFramework(framework, LastResort), candidates);
+    public static NuGetFramework? FindNearestCompatible(this NuGetFramework framework, IEnumerable<NuGetFramework> candidates) =>
+        Reducer.GetNearest(new AssetTargetFallbackFramework(framework, AssetTargetFallbacks), candidates);
 
     /// <summary>
     /// Selects the framework to analyze in a multi-targeted project. Prefers .NET over .NET Standard over .NET Framework, then
     /// the highest version, then a framework without a platform. Returns null for an empty sequence.
     /// </summary>
-    public static NuGetFramework? MostCapable(IEnumerable<NuGetFramework> frameworks) =>
+    public static NuGetFramework? SelectPreferredFramework(IEnumerable<NuGetFramework> frameworks) =>
         frameworks
             .OrderByDescending(f =>
                 f.Framework switch
@@ -71,21 +75,21 @@ internal static class TargetFrameworks
             .FirstOrDefault();
 
     /// <summary>Returns the preprocessor symbols that the SDK defines for the framework.</summary>
-    public static IEnumerable<string> PreprocessorSymbols(this NuGetFramework framework)
+    public static IEnumerable<string> GetPreprocessorSymbols(this NuGetFramework framework)
     {
-        var (prefix, versions) = Symbols[framework.Framework];
+        var (prefix, versions) = SymbolVersionsByFramework[framework.Framework];
         var isNet = framework.Framework == FrameworkIdentifiers.NetCoreApp;
         var separator = framework.Framework == FrameworkIdentifiers.Net ? "" : "_";
-        string Symbol(string version) => prefix + version.Replace(".", separator);
+        string FormatSymbol(string version) => prefix + version.Replace(".", separator);
 
         yield return prefix == "NET" ? "NETFRAMEWORK" : prefix;
         var versionFieldCount = framework.Version.Build > 0 ? 3 : 2;
         yield return isNet && framework.Version.Major >= 5
             ? $"NET{framework.Version.Major}_{framework.Version.Minor}"
-            : Symbol(framework.Version.ToString(versionFieldCount));
-        foreach (var version in versions.Where(v => Normalized(v) <= framework.Version))
+            : FormatSymbol(framework.Version.ToString(versionFieldCount));
+        foreach (var version in versions.Where(v => ParseFrameworkVersion(v) <= framework.Version))
         {
-            yield return Symbol(version) + "_OR_GREATER";
+            yield return FormatSymbol(version) + "_OR_GREATER";
         }
 
         for (var major = 5; isNet && major <= framework.Version.Major; major++)
@@ -104,5 +108,5 @@ internal static class TargetFrameworks
         }
     }
 
-    private static Version Normalized(string version) => NuGetFramework.Parse("net" + version).Version;
+    private static Version ParseFrameworkVersion(string version) => NuGetFramework.Parse("net" + version).Version;
 }

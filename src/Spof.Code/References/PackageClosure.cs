@@ -18,9 +18,9 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
     /// Resolves the requested packages and their dependencies. A direct reference determines the version; otherwise the highest
     /// minimum version wins.
     /// </summary>
-    public static PackageClosure FollowDependencies(
+    public static PackageClosure Resolve(
         IEnumerable<PackageRequest> requests,
-        PackageFolders folders,
+        LocalPackageCache folders,
         NuGetFramework framework
     )
     {
@@ -30,7 +30,7 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
         var queue = new Queue<PackageRequest>(requests);
         while (queue.TryDequeue(out var request) && found.Count < MaxPackages)
         {
-            if (wanted.TryGetValue(request.Id, out var known) && !Raises(request, known))
+            if (wanted.TryGetValue(request.Id, out var known) && !RaisesMinimumVersion(request, known))
             {
                 continue;
             }
@@ -50,7 +50,7 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
             }
 
             found[request.Id] = package;
-            foreach (var dependency in folders.Dependencies(package, framework))
+            foreach (var dependency in folders.GetDependencies(package, framework))
             {
                 queue.Enqueue(new PackageRequest(dependency.Id, dependency.Range, IsDirect: false));
             }
@@ -59,7 +59,7 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
         return new PackageClosure([.. found.Values], [.. missing.Select(id => wanted[id])]);
     }
 
-    private static bool Raises(PackageRequest request, PackageRequest known) =>
+    private static bool RaisesMinimumVersion(PackageRequest request, PackageRequest known) =>
         !known.IsDirect
         && request.Version.MinVersion is { } min
         && (known.Version.MinVersion is null || min.CompareTo(known.Version.MinVersion) > 0);

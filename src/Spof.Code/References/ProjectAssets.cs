@@ -24,13 +24,13 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
     /// <exception cref="JsonException">The file is not valid JSON.</exception>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="InvalidDataException">The file is too large.</exception>
-    public static ProjectAssets? Read(string path, NuGetFramework framework, PackageFolders folders)
+    public static ProjectAssets? Read(string path, NuGetFramework framework, LocalPackageCache folders)
     {
         using var document = Parse(path);
         var file = document.RootElement;
         if (
-            Property(file, "targets") is not { ValueKind: JsonValueKind.Object } targets
-            || Property(file, "libraries") is not { } libraries
+            GetPropertyOrNull(file, "targets") is not { ValueKind: JsonValueKind.Object } targets
+            || GetPropertyOrNull(file, "libraries") is not { } libraries
         )
         {
             return null;
@@ -45,7 +45,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                 && target.Value.ValueKind == JsonValueKind.Object
             )
             {
-                string[] roots = [.. folders.Paths.Concat(FoldersOf(file)).Distinct()];
+                string[] roots = [.. folders.Paths.Concat(ReadPackageFolders(file)).Distinct()];
                 return new ProjectAssets(Read(target.Value, libraries, roots));
             }
         }
@@ -63,7 +63,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         try
         {
             using var document = Parse(path);
-            if (Property(document.RootElement, "logs") is not { ValueKind: JsonValueKind.Array } logs)
+            if (GetPropertyOrNull(document.RootElement, "logs") is not { ValueKind: JsonValueKind.Array } logs)
             {
                 return [];
             }
@@ -71,8 +71,8 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             return
             [
                 .. logs.EnumerateArray()
-                    .Where(entry => Text(entry, "level") == "Error")
-                    .Select(entry => Text(entry, "code") ?? "")
+                    .Where(entry => GetStringOrNull(entry, "level") == "Error")
+                    .Select(entry => GetStringOrNull(entry, "code") ?? "")
                     .Where(IsNuGetCode)
                     .Distinct(),
             ];
@@ -104,9 +104,9 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             var slash = library.Name.IndexOf('/');
             if (
                 slash < 0
-                || Text(library.Value, "type") != "package"
-                || Property(libraries, library.Name) is not { } entry
-                || Text(entry, "path") is not { } relative
+                || GetStringOrNull(library.Value, "type") != "package"
+                || GetPropertyOrNull(libraries, library.Name) is not { } entry
+                || GetStringOrNull(entry, "path") is not { } relative
             )
             {
                 continue;
@@ -114,7 +114,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
 
             var assemblies = new List<string>();
             var isComplete = true;
-            if (Property(library.Value, "compile") is { ValueKind: JsonValueKind.Object } compile)
+            if (GetPropertyOrNull(library.Value, "compile") is { ValueKind: JsonValueKind.Object } compile)
             {
                 foreach (
                     var file in compile
@@ -123,7 +123,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                         .Where(f => f.EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
                 )
                 {
-                    var path = roots.Select(r => Below(r, relative, file)).FirstOrDefault(File.Exists);
+                    var path = roots.Select(r => ResolvePathUnderRoot(r, relative, file)).FirstOrDefault(File.Exists);
                     isComplete &= path is not null;
                     if (path is not null)
                     {
@@ -135,7 +135,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             if (isComplete)
             {
                 packages[library.Name[..slash]] = new RestoredPackage(
-                    roots.Select(r => Below(r, relative, "")).FirstOrDefault(Directory.Exists),
+                    roots.Select(r => ResolvePathUnderRoot(r, relative, "")).FirstOrDefault(Directory.Exists),
                     assemblies,
                     library.Name[(slash + 1)..]
                 );
@@ -145,13 +145,13 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         return packages;
     }
 
-    private static IEnumerable<string> FoldersOf(JsonElement file) =>
-        Property(file, "packageFolders") is { ValueKind: JsonValueKind.Object } folders
+    private static IEnumerable<string> ReadPackageFolders(JsonElement file) =>
+        GetPropertyOrNull(file, "packageFolders") is { ValueKind: JsonValueKind.Object } folders
             ? folders.EnumerateObject().Select(f => f.Name).Where(Path.IsPathFullyQualified)
             : [];
 
     /// <summary>Returns the full path of a file in a package, or null if the path escapes the root folder.</summary>
-    private static string? Below(string root, string package, string file)
+    private static string? ResolvePathUnderRoot(string root, string package, string file)
     {
         var path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(Path.Join(root, package, file)));
         return path.StartsWith(Path.TrimEndingDirectorySeparator(root) + Path.DirectorySeparatorChar, StringComparison.Ordinal)
@@ -159,9 +159,9 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             : null;
     }
 
-    private static JsonElement? Property(JsonElement element, string name) =>
+    private static JsonElement? GetPropertyOrNull(JsonElement element, string name) =>
         element.ValueKind == JsonValueKind.Object && element.TryGetProperty(name, out var value) ? value : null;
 
-    private static string? Text(JsonElement element, string name) =>
-        Property(element, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
+    private static string? GetStringOrNull(JsonElement element, string name) =>
+        GetPropertyOrNull(element, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
 }

@@ -18,16 +18,16 @@ internal sealed record ResolvedReferences
     public ImmutableArray<MetadataReference> References { get; init; } = [];
 
     /// <summary>The IDs of all packages that the project references, directly or through a project reference.</summary>
-    public ImmutableArray<string> PackagesReferenced { get; init; } = [];
+    public ImmutableArray<string> ReferencedPackageIds { get; init; } = [];
 
     /// <summary>The requested major version of each missing package, which a bundled library may not match.</summary>
-    public ImmutableArray<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
+    public ImmutableArray<(string Id, int Major)> RequestedMajorVersions { get; init; } = [];
 
     /// <summary>The packages that were found locally. Empty if the build supplied the references.</summary>
     public ImmutableArray<PackageFolder> Packages { get; init; } = [];
 
     /// <summary>The number of packages whose assemblies were found.</summary>
-    public int PackagesResolved { get; init; }
+    public int ResolvedPackageCount { get; init; }
 
     /// <inheritdoc cref="LoadQuality.PackagesRestored"/>
     public ImmutableArray<string> PackagesRestored { get; init; } = [];
@@ -46,35 +46,35 @@ internal sealed record ResolvedReferences
 /// Resolves the framework and package references of a project. Prefers restored packages, then the requested versions in the
 /// local package folders, then the libraries bundled with the tool. All projects share the metadata references.
 /// </summary>
-internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frameworks, PackageFolders folders)
+internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator frameworks, LocalPackageCache folders)
 {
-    private readonly ConcurrentDictionary<string, MetadataReference> _metadata = new(ScanRoot.PathComparer);
-    private readonly ConcurrentDictionary<string, Version?> _versions = new(ScanRoot.PathComparer);
+    private readonly ConcurrentDictionary<string, MetadataReference> _referencesByPath = new(ScanRoot.PathComparer);
+    private readonly ConcurrentDictionary<string, Version?> _assemblyVersionsByPath = new(ScanRoot.PathComparer);
 
     /// <summary>Resolves the references of a project.</summary>
     /// <param name="project">The project.</param>
     /// <param name="referenced">The directly and indirectly referenced projects, whose packages flow to the project.</param>
     public ResolvedReferences Resolve(ProjectFile project, IReadOnlyList<ProjectFile> referenced)
     {
-        if (project.CompilerReferences is { } given)
+        if (project.CompilerReferences is { } compilerReferences)
         {
-            return OfCompiler(given, project, referenced);
+            return ResolveFromCompilerReferences(compilerReferences, project, referenced);
         }
 
         var gaps = new List<Gap>();
-        var framework = frameworks.Paths(FrameworkAssemblies.Net, project.Framework);
-        var aspNetCore = frameworks.Paths(FrameworkAssemblies.AspNetCore, project.Framework);
+        var framework = frameworks.GetAssemblyPaths(FrameworkAssemblyLocator.NetCoreFrameworkName, project.Framework);
+        var aspNetCore = frameworks.GetAssemblyPaths(FrameworkAssemblyLocator.AspNetCoreFrameworkName, project.Framework);
         ReportFrameworkGaps(project, framework, gaps);
 
-        var assemblies = new AssemblySet(AssemblyVersion);
+        var assemblies = new AssemblySet(GetAssemblyVersion);
         assemblies.AddRange(framework);
         if (project.UsesAspNetCore || referenced.Any(r => r.UsesAspNetCore))
         {
             assemblies.AddRange(aspNetCore);
         }
 
-        var direct = Requests(project, referenced);
-        var restored = Restored(project, gaps);
+        var direct = GetPackageRequests(project, referenced);
+        var restored = ReadRestoredPackages(project, gaps);
         var found = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var packages = new List<PackageFolder>();
         foreach (var (id, package) in restored)
@@ -88,62 +88,67 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         }
 
         var unversioned = project
-            .Packages.Where(p => p.HasNoVersion)
+            .Packages.Where(p => p.IsMissingCentralVersion)
             .Select(p => p.Id)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var open = direct.Where(r => !found.Contains(r.Id)).ToLookup(r => unversioned.Contains(r.Id));
-        var closure = PackageClosure.FollowDependencies(open[false], folders, project.Framework);
+        var unrestoredByMissingVersion = direct.Where(r => !found.Contains(r.Id)).ToLookup(r => unversioned.Contains(r.Id));
+        var closure = PackageClosure.Resolve(unrestoredByMissingVersion[false], folders, project.Framework);
         LocalPackage[] local = [.. closure.Found.Where(p => !found.Contains(p.Id))];
         foreach (var package in local)
         {
             found.Add(package.Id);
             packages.Add(new PackageFolder(package.Id, package.Folder));
-            assemblies.AddRange(folders.Assemblies(package, project.Framework));
+            assemblies.AddRange(folders.GetCompileAssemblies(package, project.Framework));
         }
 
         assemblies.AddRange(project.AssemblyReferences);
         var missing = closure
-            .Missing.Concat(open[true])
-            .Where(r => !found.Contains(r.Id) && !StandIn(r.Id, framework, aspNetCore, assemblies))
+            .Missing.Concat(unrestoredByMissingVersion[true])
+            .Where(r => !found.Contains(r.Id) && !TryResolveFromSharedFramework(r.Id, framework, aspNetCore, assemblies))
             .ToArray();
 
         // System.Data.SqlClient is part of .NET Framework, so those projects use it without a package reference.
-        PackageRequest[] included =
+        PackageRequest[] implicitRequests =
             project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net
                 ? [new PackageRequest("System.Data.SqlClient", VersionRange.All, IsDirect: false)]
                 : [];
-        var libraries = ShippedLibraries.For(missing.Concat(included), found.Contains);
+        var libraries = BundledLibraries.FindFallbacks(missing.Concat(implicitRequests), found.Contains);
         if (libraries.Count > 0)
         {
             // The types that the libraries extend (IServiceCollection, IHttpClientBuilder, IDistributedCache) are in ASP.NET
             // Core.
-            AddExtensions(aspNetCore, assemblies);
+            AddExtensionsAssemblies(aspNetCore, assemblies);
             assemblies.AddMissing(libraries.SelectMany(l => l.Assemblies));
         }
 
-        var covered = libraries.Where(l => l.Version is not null).Select(l => l.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var stoodIn = missing.Select(r => r.Id).ToLookup(covered.Contains);
+        var idsWithFallback = libraries
+            .Where(l => l.Version is not null)
+            .Select(l => l.Id)
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var missingIdsByHasFallback = missing.Select(r => r.Id).ToLookup(idsWithFallback.Contains);
         var privateOnly = project.Packages.Where(p => p.IsPrivate).Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
 
         // A missing dependency of a local package is not listed. Otherwise, having that package would lower the coverage.
         var requested = direct.Select(r => r.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var unknown = stoodIn[false].Where(id => requested.Contains(id) && !privateOnly.Contains(id)).ToImmutableArray();
-        ReportUnspecifiedVersions(project, unknown, gaps);
+        var unresolvedIds = missingIdsByHasFallback[false]
+            .Where(id => requested.Contains(id) && !privateOnly.Contains(id))
+            .ToImmutableArray();
+        ReportUnspecifiedVersions(project, unresolvedIds, gaps);
 
         return new ResolvedReferences
         {
-            References = [.. assemblies.Paths.Select(Metadata)],
-            PackagesReferenced = [.. direct.Select(r => r.Id)],
-            MajorsAskedFor =
+            References = [.. assemblies.Paths.Select(GetMetadataReference)],
+            ReferencedPackageIds = [.. direct.Select(r => r.Id)],
+            RequestedMajorVersions =
             [
                 .. missing.Where(r => r.Version.MinVersion?.Major > 0).Select(r => (r.Id, r.Version.MinVersion!.Major)),
             ],
             Packages = [.. packages],
-            PackagesResolved = found.Count,
+            ResolvedPackageCount = found.Count,
             PackagesRestored = [.. direct.Where(r => restored.ContainsKey(r.Id)).Select(r => $"{r.Id}/{restored[r.Id].Version}")],
             PackagesLocal = [.. local.Select(p => $"{p.Id}/{p.Version.ToNormalizedString()}")],
-            PackagesStubbed = [.. stoodIn[true]],
-            PackagesMissing = unknown,
+            PackagesStubbed = [.. missingIdsByHasFallback[true]],
+            PackagesMissing = unresolvedIds,
             Gaps = [.. gaps],
         };
     }
@@ -154,7 +159,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         {
             gaps.Add(
                 new Gap(
-                    root.At(project.Path),
+                    root.CreatePosition(project.Path),
                     "No .NET reference assemblies were found; the project is read without them.",
                     GapKind.Error
                 )
@@ -164,7 +169,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         {
             gaps.Add(
                 new Gap(
-                    root.At(project.Path),
+                    root.CreatePosition(project.Path),
                     $"Reference assemblies of {project.Framework.GetShortFolderName()} are not used; the project is read against .NET.",
                     GapKind.Note
                 )
@@ -178,7 +183,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         [
             .. project
                 .Packages.Where(p =>
-                    string.IsNullOrWhiteSpace(p.Version) && !p.HasNoVersion && !p.IsPrivate && !missingPackageIds.Contains(p.Id)
+                    string.IsNullOrWhiteSpace(p.Version)
+                    && !p.IsMissingCentralVersion
+                    && !p.IsPrivate
+                    && !missingPackageIds.Contains(p.Id)
                 )
                 .Select(p => p.Id),
         ];
@@ -186,7 +194,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         {
             gaps.Add(
                 new Gap(
-                    root.At(project.Path),
+                    root.CreatePosition(project.Path),
                     $"No scanned file specifies a version for {string.Join(", ", idsWithoutVersion)}; only a restore can choose one.",
                     GapKind.Note
                 )
@@ -198,7 +206,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     /// Uses the references that the build passes to the compiler. Outputs of referenced projects are skipped, because they may
     /// not exist yet and those projects are referenced as compilations.
     /// </summary>
-    private ResolvedReferences OfCompiler(
+    private ResolvedReferences ResolveFromCompilerReferences(
         ImmutableArray<string> paths,
         ProjectFile project,
         IReadOnlyList<ProjectFile> referenced
@@ -208,10 +216,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         string[] assemblies = [.. paths.Where(p => !projects.Contains(Path.GetFileNameWithoutExtension(p)) && File.Exists(p))];
         return new ResolvedReferences
         {
-            References = [.. assemblies.Select(Metadata)],
-            PackagesReferenced = [.. Requests(project, referenced).Select(r => r.Id)],
-            PackagesResolved = assemblies
-                .Select(p => folders.PackageOf(p))
+            References = [.. assemblies.Select(GetMetadataReference)],
+            ReferencedPackageIds = [.. GetPackageRequests(project, referenced).Select(r => r.Id)],
+            ResolvedPackageCount = assemblies
+                .Select(p => folders.FindContainingPackageId(p))
                 .OfType<string>()
                 .Distinct(StringComparer.OrdinalIgnoreCase)
                 .Count(),
@@ -219,7 +227,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     }
 
     /// <summary>Returns the packages of the project and the non-private packages of the projects that it references.</summary>
-    private static List<PackageRequest> Requests(ProjectFile project, IReadOnlyList<ProjectFile> referenced)
+    private static List<PackageRequest> GetPackageRequests(ProjectFile project, IReadOnlyList<ProjectFile> referenced)
     {
         var requests = new Dictionary<string, PackageRequest>(StringComparer.OrdinalIgnoreCase);
         foreach (var package in project.Packages)
@@ -247,7 +255,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         return [.. requests.Values.OrderBy(r => r.Id, StringComparer.OrdinalIgnoreCase)];
     }
 
-    private IReadOnlyDictionary<string, RestoredPackage> Restored(ProjectFile project, List<Gap> gaps)
+    private IReadOnlyDictionary<string, RestoredPackage> ReadRestoredPackages(ProjectFile project, List<Gap> gaps)
     {
         var path = Path.Join(project.IntermediateFolder, "project.assets.json");
         if (File.Exists(path) && root.Contains(path))
@@ -258,13 +266,15 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
                 {
                     // The file can specify a package folder inside the repository, where a symbolic link can point anywhere.
                     return assets
-                        .Packages.Where(p => !p.Value.Assemblies.Append(p.Value.Folder).OfType<string>().Any(root.IsEscapedBy))
+                        .Packages.Where(p => !p.Value.Assemblies.Append(p.Value.Folder).OfType<string>().Any(root.IsEscapingLink))
                         .ToDictionary(StringComparer.OrdinalIgnoreCase);
                 }
             }
             catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException or InvalidDataException)
             {
-                gaps.Add(new Gap(root.At(path), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+                gaps.Add(
+                    new Gap(root.CreatePosition(path), $"File cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
+                );
             }
         }
 
@@ -275,26 +285,26 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     /// Returns true if .NET or ASP.NET Core contains the assembly of a missing package, and adds the ASP.NET Core assemblies if
     /// needed. Worker and console projects reference those assemblies as packages.
     /// </summary>
-    private static bool StandIn(
+    private static bool TryResolveFromSharedFramework(
         string id,
         ImmutableArray<string> framework,
         ImmutableArray<string> aspNetCore,
         AssemblySet assemblies
     )
     {
-        if (assemblies.Contains(id) || framework.Any(p => IsNamed(p, id)))
+        if (assemblies.Contains(id) || framework.Any(p => HasAssemblyName(p, id)))
         {
             return true;
         }
 
-        if (!aspNetCore.Any(p => IsNamed(p, id)))
+        if (!aspNetCore.Any(p => HasAssemblyName(p, id)))
         {
             return false;
         }
 
         if (id.StartsWith("Microsoft.Extensions.", StringComparison.OrdinalIgnoreCase))
         {
-            AddExtensions(aspNetCore, assemblies);
+            AddExtensionsAssemblies(aspNetCore, assemblies);
         }
         else
         {
@@ -304,20 +314,20 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         return true;
     }
 
-    private static void AddExtensions(ImmutableArray<string> aspNetCore, AssemblySet assemblies) =>
+    private static void AddExtensionsAssemblies(ImmutableArray<string> aspNetCore, AssemblySet assemblies) =>
         assemblies.AddMissing(
             aspNetCore.Where(p =>
                 Path.GetFileName(p).StartsWith("Microsoft.Extensions.", StringComparison.OrdinalIgnoreCase)
-                || IsNamed(p, "System.Threading.RateLimiting")
+                || HasAssemblyName(p, "System.Threading.RateLimiting")
             )
         );
 
-    private static bool IsNamed(string path, string assembly) =>
+    private static bool HasAssemblyName(string path, string assembly) =>
         Path.GetFileNameWithoutExtension(path.AsSpan()).Equals(assembly, StringComparison.OrdinalIgnoreCase);
 
-    private MetadataReference Metadata(string path) => _metadata.GetOrAdd(path, LoadedAssemblies.Load);
+    private MetadataReference GetMetadataReference(string path) => _referencesByPath.GetOrAdd(path, MetadataReferenceCache.Load);
 
-    private Version? AssemblyVersion(string path) => _versions.GetOrAdd(path, static p =>
+    private Version? GetAssemblyVersion(string path) => _assemblyVersionsByPath.GetOrAdd(path, static p =>
         {
             try
             {
@@ -331,7 +341,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         });
 
     /// <summary>Holds assembly paths by simple name. As in MSBuild, the higher version wins a name conflict.</summary>
-    private sealed class AssemblySet(Func<string, Version?> version)
+    private sealed class AssemblySet(Func<string, Version?> getVersion)
     {
         private readonly SortedDictionary<string, string> _paths = new(StringComparer.OrdinalIgnoreCase);
 
@@ -344,7 +354,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             foreach (var path in paths)
             {
                 var name = Path.GetFileNameWithoutExtension(path);
-                if (!_paths.TryGetValue(name, out var present) || (present != path && version(path) > version(present)))
+                if (!_paths.TryGetValue(name, out var present) || (present != path && getVersion(path) > getVersion(present)))
                 {
                     _paths[name] = path;
                 }

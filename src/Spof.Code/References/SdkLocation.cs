@@ -7,12 +7,12 @@ namespace Spof.Code.References;
 /// <summary>Finds the .NET installation, with its targeting packs and shared frameworks, without loading the SDK.</summary>
 internal static class SdkLocation
 {
-    private static readonly Lazy<IReadOnlyList<string>> Found = new(Find);
+    private static readonly Lazy<IReadOnlyList<string>> CachedFolders = new(FindDotnetFolders);
 
     /// <summary>
     /// The default .NET installation folders on Windows, macOS and Linux, for a runtime that is not on the path.
     /// </summary>
-    private static readonly string[] UsualFolders =
+    private static readonly string[] DefaultInstallFolders =
     [
         Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.ProgramFiles), "dotnet"),
         "/usr/local/share/dotnet",
@@ -21,27 +21,30 @@ internal static class SdkLocation
     ];
 
     /// <summary>Returns the installation folders to search: that of the SDK first, then that of the runtime.</summary>
-    public static IReadOnlyList<string> Folders() => Found.Value;
+    public static IReadOnlyList<string> GetDotnetFolders() => CachedFolders.Value;
 
-    private static IReadOnlyList<string> Find() => [.. new[] { SdkFolder(), RuntimeFolder() }.OfType<string>().Distinct()];
+    private static IReadOnlyList<string> FindDotnetFolders() =>
+        [.. new[] { FindSdkFolder(), FindRuntimeFolder() }.OfType<string>().Distinct()];
 
     /// <summary>Returns the folder of the current runtime or, in a Native AOT build, of any installed runtime.</summary>
-    private static string? RuntimeFolder()
+    private static string? FindRuntimeFolder()
     {
         // <dotnet>/shared/Microsoft.NETCore.App/<version>/
-        var own = Path.GetFullPath(Path.Join(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
-        return UsualFolders.Prepend(own).FirstOrDefault(f => Directory.Exists(Path.Join(f, "shared", "Microsoft.NETCore.App")));
+        var currentRuntimeRoot = Path.GetFullPath(Path.Join(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
+        return DefaultInstallFolders
+            .Prepend(currentRuntimeRoot)
+            .FirstOrDefault(f => Directory.Exists(Path.Join(f, "shared", "Microsoft.NETCore.App")));
     }
 
     /// <summary>Returns the path of the installed <c>dotnet</c> executable, or only its file name if none is found.</summary>
-    public static string DotnetHost()
+    public static string GetDotnetHostPath()
     {
         var name = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
-        return Folders().Select(f => Path.Join(f, name)).FirstOrDefault(File.Exists) ?? name;
+        return GetDotnetFolders().Select(f => Path.Join(f, name)).FirstOrDefault(File.Exists) ?? name;
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static string? SdkFolder()
+    private static string? FindSdkFolder()
     {
         try
         {

@@ -11,9 +11,11 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
 {
     private const int MaxWildcards = 5;
 
-    private static readonly string[] Names = [".editorconfig", ".globalconfig"];
+    private static readonly string[] ConfigFileNames = [".editorconfig", ".globalconfig"];
 
-    private readonly ConcurrentDictionary<string, Lazy<ImmutableArray<ReadConfig>>> _byFolder = new(ScanRoot.PathComparer);
+    private readonly ConcurrentDictionary<string, Lazy<ImmutableArray<AnalyzerConfigReadResult>>> _resultsByFolder = new(
+        ScanRoot.PathComparer
+    );
 
     public ProjectAnalyzerConfig ReadForProject(ProjectFile project)
     {
@@ -28,7 +30,9 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
         }
 
         var read = folders
-            .SelectMany(f => _byFolder.GetOrAdd(f, p => new Lazy<ImmutableArray<ReadConfig>>(() => Read(p))).Value)
+            .SelectMany(f =>
+                _resultsByFolder.GetOrAdd(f, p => new Lazy<ImmutableArray<AnalyzerConfigReadResult>>(() => ReadFolder(p))).Value
+            )
             .ToArray();
         return new ProjectAnalyzerConfig(
             root,
@@ -37,45 +41,45 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
         );
     }
 
-    private ImmutableArray<ReadConfig> Read(string folder) =>
-        [.. Names.Select(n => Path.Combine(folder, n)).Where(p => File.Exists(p) && !isExcluded(p)).Select(ReadFile)];
+    private ImmutableArray<AnalyzerConfigReadResult> ReadFolder(string folder) =>
+        [.. ConfigFileNames.Select(n => Path.Combine(folder, n)).Where(p => File.Exists(p) && !isExcluded(p)).Select(ReadFile)];
 
-    private ReadConfig ReadFile(string path)
+    private AnalyzerConfigReadResult ReadFile(string path)
     {
         if (!root.Contains(path))
         {
-            return new ReadConfig(null, root.CreateLinkGap(path));
+            return new AnalyzerConfigReadResult(null, root.CreateLinkGap(path));
         }
 
         try
         {
-            var text = SourceFile.Read(path);
+            var text = SourceFileReader.Read(path);
             foreach (var line in text.Lines)
             {
                 // Matching a section name with many wildcards can backtrack for hours.
                 var content = line.ToString().AsSpan().TrimStart();
                 if (content.StartsWith("[") && content.Count('*') - content.Count("**") > MaxWildcards)
                 {
-                    return new ReadConfig(
+                    return new AnalyzerConfigReadResult(
                         null,
                         new Gap(
-                            root.At(path, line.LineNumber + 1),
+                            root.CreatePosition(path, line.LineNumber + 1),
                             $"A section name has more than {MaxWildcards} wildcards; the file is not read."
                         )
                     );
                 }
             }
 
-            return new ReadConfig(AnalyzerConfig.Parse(text, path), null);
+            return new AnalyzerConfigReadResult(AnalyzerConfig.Parse(text, path), null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            return new ReadConfig(
+            return new AnalyzerConfigReadResult(
                 null,
-                new Gap(root.At(path), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error)
+                new Gap(root.CreatePosition(path), $"File cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
             );
         }
     }
 
-    private sealed record ReadConfig(AnalyzerConfig? Config, Gap? Gap);
+    private sealed record AnalyzerConfigReadResult(AnalyzerConfig? Config, Gap? Gap);
 }

@@ -7,17 +7,17 @@ namespace Spof.Code.Sources;
 /// <summary>Provides the <c>.editorconfig</c> and <c>.globalconfig</c> settings of a project, as the compiler does.</summary>
 internal sealed class ProjectAnalyzerConfig
 {
-    private readonly AnalyzerConfigSet _set;
+    private readonly AnalyzerConfigSet _configSet;
     private readonly ScanRoot _root;
-    private readonly ConcurrentDictionary<string, AnalyzerConfigOptionsResult> _byPath = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, AnalyzerConfigOptionsResult> _optionsByPath = new(StringComparer.Ordinal);
 
     public ProjectAnalyzerConfig(ScanRoot root, ImmutableArray<AnalyzerConfig> files, ImmutableArray<Gap> gaps)
     {
         _root = root;
-        _set = AnalyzerConfigSet.Create(files);
+        _configSet = AnalyzerConfigSet.Create(files);
         Gaps = gaps;
-        Options = new OptionsOf(this);
-        Severities = new SeveritiesOf(this);
+        Options = new ProjectOptionsProvider(this);
+        Severities = new ProjectSeverityProvider(this);
     }
 
     /// <summary>The gaps for configuration files that could not be read.</summary>
@@ -32,29 +32,30 @@ internal sealed class ProjectAnalyzerConfig
     /// <summary>
     /// Returns the options for a path relative to the scanned folder. Sections are matched against the full path.
     /// </summary>
-    private AnalyzerConfigOptionsResult OptionsForTree(string path) =>
-        _byPath.GetOrAdd(path, p => _set.GetOptionsForSourcePath(ScanRoot.Combine(_root.Folder, p)));
+    private AnalyzerConfigOptionsResult GetOptionsForPath(string path) =>
+        _optionsByPath.GetOrAdd(path, p => _configSet.GetOptionsForSourcePath(ScanRoot.Combine(_root.Folder, p)));
 
-    private sealed class OptionsOf(ProjectAnalyzerConfig config) : AnalyzerConfigOptionsProvider
+    private sealed class ProjectOptionsProvider(ProjectAnalyzerConfig config) : AnalyzerConfigOptionsProvider
     {
-        public override AnalyzerConfigOptions GlobalOptions { get; } = new Keys(config._set.GlobalConfigOptions.AnalyzerOptions);
+        public override AnalyzerConfigOptions GlobalOptions { get; } =
+            new DictionaryConfigOptions(config._configSet.GlobalConfigOptions.AnalyzerOptions);
 
         public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) =>
-            new Keys(config.OptionsForTree(tree.FilePath).AnalyzerOptions);
+            new DictionaryConfigOptions(config.GetOptionsForPath(tree.FilePath).AnalyzerOptions);
 
         public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) =>
-            new Keys(config.OptionsForTree(textFile.Path).AnalyzerOptions);
+            new DictionaryConfigOptions(config.GetOptionsForPath(textFile.Path).AnalyzerOptions);
     }
 
-    private sealed class Keys(ImmutableDictionary<string, string> keys) : AnalyzerConfigOptions
+    private sealed class DictionaryConfigOptions(ImmutableDictionary<string, string> keys) : AnalyzerConfigOptions
     {
         public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value) => keys.TryGetValue(key, out value);
     }
 
     /// <summary>Resolves a severity from the setting for the rule, then for its category, then for all analyzers.</summary>
-    private sealed class SeveritiesOf(ProjectAnalyzerConfig config) : SyntaxTreeOptionsProvider
+    private sealed class ProjectSeverityProvider(ProjectAnalyzerConfig config) : SyntaxTreeOptionsProvider
     {
-        private static readonly string[] Bulk =
+        private static readonly string[] BulkSeverityKeys =
         [
             "dotnet_analyzer_diagnostic.category-reliability.severity",
             "dotnet_analyzer_diagnostic.severity",
@@ -69,11 +70,11 @@ internal sealed class ProjectAnalyzerConfig
             out ReportDiagnostic severity
         )
         {
-            var result = config.OptionsForTree(tree.FilePath);
+            var result = config.GetOptionsForPath(tree.FilePath);
             return result.TreeOptions.TryGetValue(diagnosticId, out severity)
                 || (
-                    !config._set.GlobalConfigOptions.TreeOptions.ContainsKey(diagnosticId)
-                    && TryGetBulk(result.AnalyzerOptions, diagnosticId, out severity)
+                    !config._configSet.GlobalConfigOptions.TreeOptions.ContainsKey(diagnosticId)
+                    && TryGetBulkSeverity(result.AnalyzerOptions, diagnosticId, out severity)
                 );
         }
 
@@ -83,12 +84,12 @@ internal sealed class ProjectAnalyzerConfig
             out ReportDiagnostic severity
         )
         {
-            var global = config._set.GlobalConfigOptions;
+            var global = config._configSet.GlobalConfigOptions;
             return global.TreeOptions.TryGetValue(diagnosticId, out severity)
-                || TryGetBulk(global.AnalyzerOptions, diagnosticId, out severity);
+                || TryGetBulkSeverity(global.AnalyzerOptions, diagnosticId, out severity);
         }
 
-        private static bool TryGetBulk(
+        private static bool TryGetBulkSeverity(
             ImmutableDictionary<string, string> keys,
             string diagnosticId,
             out ReportDiagnostic severity
@@ -96,7 +97,11 @@ internal sealed class ProjectAnalyzerConfig
         {
             severity = ReportDiagnostic.Default;
             var text = diagnosticId.StartsWith("SPOF", StringComparison.Ordinal)
-                ? Bulk.Select(k => keys.GetValueOrDefault(k)).FirstOrDefault(v => v is not null)?.Trim().ToUpperInvariant()
+                ? BulkSeverityKeys
+                    .Select(k => keys.GetValueOrDefault(k))
+                    .FirstOrDefault(v => v is not null)
+                    ?.Trim()
+                    .ToUpperInvariant()
                 : null;
             switch (text)
             {

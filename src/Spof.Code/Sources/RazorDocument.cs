@@ -1,7 +1,7 @@
 namespace Spof.Code.Sources;
 
-/// <summary>Specifies where a <see cref="RazorPiece"/> belongs in the generated class.</summary>
-internal enum RazorPieceKind
+/// <summary>Specifies where a <see cref="RazorCodeFragment"/> belongs in the generated class.</summary>
+internal enum RazorCodeFragmentKind
 {
     /// <summary>Part of a method that renders markup.</summary>
     Statement,
@@ -19,18 +19,24 @@ internal enum RazorPieceKind
 /// <param name="End">The end offset of copied text. Equals <paramref name="Start"/> for generated, single-line text.</param>
 /// <param name="Text">The C# code.</param>
 /// <param name="Directive">The name of the directive without <c>@</c>; null for the other kinds.</param>
-internal readonly record struct RazorPiece(RazorPieceKind Kind, int Start, int End, string Text, string? Directive = null);
+internal readonly record struct RazorCodeFragment(
+    RazorCodeFragmentKind Kind,
+    int Start,
+    int End,
+    string Text,
+    string? Directive = null
+);
 
 /// <summary>A parsed Razor file.</summary>
 /// <param name="Path">The full path.</param>
 /// <param name="Text">The content.</param>
-/// <param name="Pieces">The C# fragments in source order.</param>
-/// <param name="IsWhole">False if a construct is malformed or nested too deeply, so that code may be missing.</param>
-internal sealed record RazorDocument(string Path, string Text, IReadOnlyList<RazorPiece> Pieces, bool IsWhole)
+/// <param name="Fragments">The C# fragments in source order.</param>
+/// <param name="IsComplete">False if a construct is malformed or nested too deeply, so that code may be missing.</param>
+internal sealed record RazorDocument(string Path, string Text, IReadOnlyList<RazorCodeFragment> Fragments, bool IsComplete)
 {
     /// <summary>Returns true for a <c>.razor</c> file and false for a <c>.cshtml</c> file.</summary>
     public static bool IsComponent(string path) => path.EndsWith(".razor", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns the values of all directives with this name, in source order.</summary>
-    public IEnumerable<string> GetDirectives(string name) => Pieces.Where(p => p.Directive == name).Select(p => p.Text);
+    public IEnumerable<string> GetDirectives(string name) => Fragments.Where(p => p.Directive == name).Select(p => p.Text);
 }

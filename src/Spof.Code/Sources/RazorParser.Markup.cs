@@ -23,13 +23,13 @@ internal sealed partial class RazorParser
             }
         }
 
-        _isWhole &= open == 0;
+        _isComplete &= open == 0;
     }
 
     /// <summary>
     /// Reads a tag, a comment, a transition or one character. Returns the tag if it opens or closes an element.
     /// </summary>
-    private Tag? ReadMarkupItem()
+    private MarkupTag? ReadMarkupItem()
     {
         if (Current == '<' && Peek(1) == '/')
         {
@@ -37,7 +37,7 @@ internal sealed partial class RazorParser
             var name = ReadName();
             _position = SkipWhiteSpace(_position);
             _position += Current == '>' ? 1 : 0;
-            return new Tag(name, IsStart: false);
+            return new MarkupTag(name, IsStart: false);
         }
 
         if (Current == '<' && (char.IsLetter(Peek(1)) || Peek(1) is '_' || (Peek(1) == '!' && char.IsLetter(Peek(2)))))
@@ -96,17 +96,17 @@ internal sealed partial class RazorParser
         return _text[start.._position];
     }
 
-    private Tag? ReadStartTag()
+    private MarkupTag? ReadStartTag()
     {
         _position++;
         var name = ReadName();
         if (_isComponent && _names.GetComponentType(name) is { } type)
         {
-            Write($"RenderComponent<{type}>();");
+            WriteGeneratedCode($"RenderComponent<{type}>();");
         }
-        else if (!_isComponent && RazorNames.GetViewComponent(name) is { } viewComponent)
+        else if (!_isComponent && RazorNameClassifier.GetViewComponent(name) is { } viewComponent)
         {
-            Write($"Component.InvokeAsync({SymbolDisplay.FormatLiteral(viewComponent, quote: true)});");
+            WriteGeneratedCode($"Component.InvokeAsync({SymbolDisplay.FormatLiteral(viewComponent, quote: true)});");
         }
 
         while (!IsAtEnd && Current is not ('>' or '<') && !StartsWith("/>"))
@@ -114,7 +114,7 @@ internal sealed partial class RazorParser
             ReadAttribute(name);
         }
 
-        var isEmpty = Current == '/' || RazorNames.IsVoidElement(name, _isComponent);
+        var isEmpty = Current == '/' || RazorNameClassifier.IsVoidElement(name, _isComponent);
         _position += Current switch
         {
             '/' => 2,
@@ -126,7 +126,7 @@ internal sealed partial class RazorParser
             ReadText("</" + name);
         }
 
-        return isEmpty ? null : new Tag(name, IsStart: true);
+        return isEmpty ? null : new MarkupTag(name, IsStart: true);
     }
 
     private void ReadAttribute(string tag)
@@ -146,7 +146,7 @@ internal sealed partial class RazorParser
         }
 
         _position = SkipWhiteSpace(_position + 1);
-        var role = RazorNames.GetRole(tag, name, _isComponent);
+        var role = RazorNameClassifier.GetRole(tag, name, _isComponent);
         if (Current is '"' or '\'')
         {
             var quote = Current;
@@ -193,8 +193,8 @@ internal sealed partial class RazorParser
     private void ReadValue(RazorAttributeRole role, int end)
     {
         // Malformed values can make every lookahead long, which would take quadratic time.
-        _lookahead += end - _position;
-        if (_lookahead > MaxLookaheadFactor * (long)_text.Length)
+        _totalLookahead += end - _position;
+        if (_totalLookahead > MaxLookaheadFactor * (long)_text.Length)
         {
             Abort();
         }
@@ -213,18 +213,18 @@ internal sealed partial class RazorParser
             var name = value.Contains('@', StringComparison.Ordinal)
                 ? "default(string)"
                 : SymbolDisplay.FormatLiteral(value, quote: true);
-            Write($"RenderPartial({name});");
+            WriteGeneratedCode($"RenderPartial({name});");
             return;
         }
 
-        if (role == RazorAttributeRole.Caption && !hasTransition)
+        if (role == RazorAttributeRole.StringParameter && !hasTransition)
         {
             return;
         }
 
         if (ParseValue(value) is not { } expression)
         {
-            _isWhole &= hasTransition || role is not (RazorAttributeRole.Handler or RazorAttributeRole.Expression);
+            _isComplete &= hasTransition || role is not (RazorAttributeRole.Handler or RazorAttributeRole.Expression);
             return;
         }
 
@@ -234,7 +234,7 @@ internal sealed partial class RazorParser
         )
         {
             var method = role == RazorAttributeRole.DefaultLayout ? "UseDefaultLayout" : "RenderComponent";
-            Write($"{method}<{typeOf.Type.NormalizeWhitespace()}>();");
+            WriteGeneratedCode($"{method}<{typeOf.Type.NormalizeWhitespace()}>();");
         }
         else if (role == RazorAttributeRole.PartialName)
         {
@@ -259,9 +259,9 @@ internal sealed partial class RazorParser
     private void CopyValue(string before, int start, int end, string after)
     {
         _position = start;
-        Write(before);
-        CopyTo(end);
-        Write(after);
+        WriteGeneratedCode(before);
+        CopySourceUpTo(end);
+        WriteGeneratedCode(after);
     }
 
     /// <summary>Returns the expression without outer parentheses; null if the text is not exactly one expression.</summary>
@@ -281,5 +281,5 @@ internal sealed partial class RazorParser
         return expression;
     }
 
-    private readonly record struct Tag(string Name, bool IsStart);
+    private readonly record struct MarkupTag(string Name, bool IsStart);
 }

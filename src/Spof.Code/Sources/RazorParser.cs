@@ -21,15 +21,15 @@ internal sealed partial class RazorParser
 
     private readonly string _text;
     private readonly bool _isComponent;
-    private readonly RazorNames _names;
-    private readonly List<RazorPiece> _pieces = [];
-    private RazorPieceKind _kind = RazorPieceKind.Statement;
+    private readonly RazorNameClassifier _names;
+    private readonly List<RazorCodeFragment> _fragments = [];
+    private RazorCodeFragmentKind _currentFragmentKind = RazorCodeFragmentKind.Statement;
     private int _position;
     private int _depth;
-    private long _lookahead;
-    private bool _isWhole = true;
+    private long _totalLookahead;
+    private bool _isComplete = true;
 
-    private RazorParser(string text, bool isComponent, RazorNames names)
+    private RazorParser(string text, bool isComponent, RazorNameClassifier names)
     {
         _text = text;
         _isComponent = isComponent;
@@ -40,11 +40,11 @@ internal sealed partial class RazorParser
 
     private char Current => Peek(0);
 
-    /// <summary>Parses a file. Malformed input raises no exception; see <see cref="RazorDocument.IsWhole"/>.</summary>
+    /// <summary>Parses a file. Malformed input raises no exception; see <see cref="RazorDocument.IsComplete"/>.</summary>
     /// <param name="path">The full path. Its extension selects the syntax of components or of views.</param>
     /// <param name="text">The content.</param>
     /// <param name="names">The known components and methods.</param>
-    public static RazorDocument Parse(string path, string text, RazorNames names)
+    public static RazorDocument Parse(string path, string text, RazorNameClassifier names)
     {
         var parser = new RazorParser(text, RazorDocument.IsComponent(path), names);
         while (!parser.IsAtEnd)
@@ -52,7 +52,7 @@ internal sealed partial class RazorParser
             parser.ReadMarkupItem();
         }
 
-        return new RazorDocument(path, text, parser._pieces, parser._isWhole);
+        return new RazorDocument(path, text, parser._fragments, parser._isComplete);
     }
 
     /// <summary>Reads the construct that starts with the <c>@</c> at the current position.</summary>
@@ -82,15 +82,15 @@ internal sealed partial class RazorParser
         {
             return;
         }
-        else if (StartsBlockStatement(_position))
+        else if (IsAtBlockStatement(_position))
         {
             ReadBlockStatement();
         }
         else if (Current == '(' || word.Length > 0)
         {
-            Write("_ = ");
+            WriteGeneratedCode("_ = ");
             ReadExpression();
-            Write(";");
+            WriteGeneratedCode(";");
         }
     }
 
@@ -107,9 +107,9 @@ internal sealed partial class RazorParser
         if (name is "code" or "functions" && GetChar(next) == '{')
         {
             _position = next;
-            _kind = RazorPieceKind.Member;
+            _currentFragmentKind = RazorCodeFragmentKind.Member;
             ReadBlockContent();
-            _kind = RazorPieceKind.Statement;
+            _currentFragmentKind = RazorCodeFragmentKind.Statement;
             return true;
         }
 
@@ -149,7 +149,7 @@ internal sealed partial class RazorParser
         var value = _text[start.._position].Trim();
         if (value.Length == 0 && name != "page")
         {
-            _isWhole = false;
+            _isComplete = false;
             return;
         }
 
@@ -157,9 +157,9 @@ internal sealed partial class RazorParser
     }
 
     private void AddDirective(string name, int start, string value) =>
-        _pieces.Add(new RazorPiece(RazorPieceKind.Directive, start, _position, value, name));
+        _fragments.Add(new RazorCodeFragment(RazorCodeFragmentKind.Directive, start, _position, value, name));
 
-    private bool StartsBlockStatement(int offset)
+    private bool IsAtBlockStatement(int offset)
     {
         var word = GetWord(offset);
         return word == "await"
@@ -183,9 +183,9 @@ internal sealed partial class RazorParser
                     break;
                 case ("do", "while"):
                     _position = SkipWhiteSpace(next + "while".Length);
-                    Write("while ");
+                    WriteGeneratedCode("while ");
                     ReadBrackets();
-                    Write(";");
+                    WriteGeneratedCode(";");
                     return;
                 default:
                     return;
@@ -204,10 +204,10 @@ internal sealed partial class RazorParser
 
         if (GetWord(_position) == "await")
         {
-            CopyTo(SkipWhiteSpace(_position + "await".Length));
+            CopySourceUpTo(SkipWhiteSpace(_position + "await".Length));
         }
 
-        CopyTo(_position + GetWord(_position).Length);
+        CopySourceUpTo(_position + GetWord(_position).Length);
         while (true)
         {
             var next = _position;
@@ -215,12 +215,12 @@ internal sealed partial class RazorParser
             next += GetChar(next) == '?' && GetChar(next + 1) is '.' or '[' ? 1 : 0;
             if (GetChar(next) is '(' or '[')
             {
-                CopyTo(next);
+                CopySourceUpTo(next);
                 ReadBrackets();
             }
             else if (GetChar(next) == '.' && GetWord(next + 1) is { Length: > 0 } member)
             {
-                CopyTo(next + 1 + member.Length);
+                CopySourceUpTo(next + 1 + member.Length);
             }
             else
             {
@@ -248,17 +248,17 @@ internal sealed partial class RazorParser
         }
 
         var closing = ")]}"[index];
-        var isBlock = Current == '{' && !StartsInitializer();
-        CopyTo(_position + 1);
+        var isBlock = Current == '{' && !IsAtInitializer();
+        CopySourceUpTo(_position + 1);
         ReadCode(closing, isBlock);
-        Write(closing.ToString());
+        WriteGeneratedCode(closing.ToString());
         Expect(closing);
     }
 
     /// <summary>
     /// Returns true if the current brace opens an initializer, pattern or switch expression instead of a block.
     /// </summary>
-    private bool StartsInitializer()
+    private bool IsAtInitializer()
     {
         var before = _text.AsSpan(0, _position).TrimEnd();
         return before is [.., ']' or '='] || before.EndsWith("new") || before.EndsWith(" switch") || before.EndsWith(" is");
@@ -284,14 +284,14 @@ internal sealed partial class RazorParser
             {
                 _position = endOfComment;
             }
-            else if (StartsLiteral(_position))
+            else if (IsAtLiteral(_position))
             {
                 _position = FindEndOfLiteral(_position);
                 isAtStatement = false;
             }
             else if (current is '(' or '[' or '{' or '@' || (isAtStatement && current == '<' && !char.IsWhiteSpace(Peek(1))))
             {
-                Copy(start);
+                CopySourceFrom(start);
                 isAtStatement = ReadNestedInCode(isAtStatement) && isBlock;
                 start = _position;
             }
@@ -307,7 +307,7 @@ internal sealed partial class RazorParser
             }
         }
 
-        Copy(start);
+        CopySourceFrom(start);
         _depth--;
     }
 
@@ -333,16 +333,16 @@ internal sealed partial class RazorParser
             case ('@', '<'):
                 ReadTemplate();
                 return false;
-            case ('@', _) when StartsBlockStatement(_position + 1) && (isAtStatement || FollowsElse()):
+            case ('@', _) when IsAtBlockStatement(_position + 1) && (isAtStatement || IsAfterElse()):
             case ('@', '(') when !isAtStatement:
                 _position++;
                 return false;
-            case ('@', _) when isAtStatement && (_kind == RazorPieceKind.Statement || _depth > 1):
+            case ('@', _) when isAtStatement && (_currentFragmentKind == RazorCodeFragmentKind.Statement || _depth > 1):
                 ReadTransition();
                 return true;
             case ('@', _):
                 // A verbatim identifier.
-                CopyTo(_position + 1);
+                CopySourceUpTo(_position + 1);
                 return false;
             default:
                 var isBlock = Current == '{';
@@ -351,19 +351,19 @@ internal sealed partial class RazorParser
         }
     }
 
-    private bool FollowsElse() => _text.AsSpan(0, _position).TrimEnd().EndsWith("else");
+    private bool IsAfterElse() => _text.AsSpan(0, _position).TrimEnd().EndsWith("else");
 
     /// <summary>Reads markup that is used as a value, and generates the same kind of delegate as the Razor compiler.</summary>
     private void ReadTemplate()
     {
         _position++;
-        Write(
+        WriteGeneratedCode(
             _isComponent
                 ? "(global::Microsoft.AspNetCore.Components.RenderFragment)(__builder => {"
                 : "item => new global::Microsoft.AspNetCore.Mvc.Razor.HelperResult(async __writer => {"
         );
         ReadElement();
-        Write("})");
+        WriteGeneratedCode("})");
     }
 
     /// <summary>Returns the offset of the first terminator outside brackets and literals, or the end of the text.</summary>
@@ -378,13 +378,13 @@ internal sealed partial class RazorParser
                 ')' or ']' or '}' => -1,
                 _ => 0,
             };
-            offset = StartsLiteral(offset) ? FindEndOfLiteral(offset) : offset + 1;
+            offset = IsAtLiteral(offset) ? FindEndOfLiteral(offset) : offset + 1;
         }
 
         return offset;
     }
 
-    private bool StartsLiteral(int offset)
+    private bool IsAtLiteral(int offset)
     {
         var prefix = _text.AsSpan(offset, Math.Min(8, _text.Length - offset));
         return prefix is ['\'', ..] || prefix.TrimStart("$@") is ['"', ..];
@@ -396,7 +396,7 @@ internal sealed partial class RazorParser
     private int? FindEndOfComment(int offset) =>
         (GetChar(offset), GetChar(offset + 1)) switch
         {
-            ('/', '*') => FindEndOf("*/", offset + 2),
+            ('/', '*') => FindEndOfText("*/", offset + 2),
             ('/', '/') or ('#', _) => FindEndOfLine(offset),
             _ => null,
         };
@@ -407,7 +407,7 @@ internal sealed partial class RazorParser
         return length < 0 ? _text.Length : offset + length;
     }
 
-    private int FindEndOf(string value, int offset)
+    private int FindEndOfText(string value, int offset)
     {
         var index = _text.IndexOf(value, offset, StringComparison.Ordinal);
         return index < 0 ? _text.Length : index + value.Length;
@@ -418,7 +418,7 @@ internal sealed partial class RazorParser
         while (true)
         {
             offset = SkipWhiteSpace(offset);
-            var end = _text.AsSpan(offset).StartsWith("@*") ? FindEndOf("*@", offset + 2) : FindEndOfComment(offset);
+            var end = _text.AsSpan(offset).StartsWith("@*") ? FindEndOfText("*@", offset + 2) : FindEndOfComment(offset);
             if (end is null)
             {
                 return offset;
@@ -464,7 +464,7 @@ internal sealed partial class RazorParser
     /// <summary>Skips the rest of the file, because the end of the current construct is unknown.</summary>
     private void Abort()
     {
-        _isWhole = false;
+        _isComplete = false;
         _position = _text.Length;
     }
 
@@ -488,20 +488,21 @@ internal sealed partial class RazorParser
 
     private char GetChar(int offset) => (uint)offset < _text.Length ? _text[offset] : '\0';
 
-    private void Write(string generated) => _pieces.Add(new RazorPiece(_kind, _position, _position, generated));
+    private void WriteGeneratedCode(string generated) =>
+        _fragments.Add(new RazorCodeFragment(_currentFragmentKind, _position, _position, generated));
 
-    private void CopyTo(int end)
+    private void CopySourceUpTo(int end)
     {
         var start = _position;
         _position = end;
-        Copy(start);
+        CopySourceFrom(start);
     }
 
-    private void Copy(int start)
+    private void CopySourceFrom(int start)
     {
         if (start < _position)
         {
-            _pieces.Add(new RazorPiece(_kind, start, _position, _text[start.._position]));
+            _fragments.Add(new RazorCodeFragment(_currentFragmentKind, start, _position, _text[start.._position]));
         }
     }
 }

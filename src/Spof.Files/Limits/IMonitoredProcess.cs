@@ -4,7 +4,7 @@ namespace Spof.Files;
 public interface IMonitoredProcess
 {
     /// <summary>Returns the CPU time that all threads have used so far, and the resident memory now.</summary>
-    ResourceUse Measure();
+    ResourceUsage Measure();
 
     /// <summary>Writes the message and ends the process with a nonzero exit code.</summary>
     void Terminate(string message);
@@ -13,4 +13,4 @@ public interface IMonitoredProcess
 /// <summary>An amount of CPU time and memory.</summary>
 /// <param name="CpuSeconds">CPU time, in seconds.</param>
 /// <param name="MemoryBytes">Memory, in bytes.</param>
-public readonly record struct ResourceUse(double CpuSeconds, double MemoryBytes);
+public readonly record struct ResourceUsage(double CpuSeconds, double MemoryBytes);

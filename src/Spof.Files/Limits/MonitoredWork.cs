@@ -10,7 +10,7 @@ internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDi
 {
     // Not disposed: it has no timer or wait handle, and the token is still read after the work ends.
 #pragma warning disable CA2213
-    private readonly CancellationTokenSource _stop = new();
+    private readonly CancellationTokenSource _stopSource = new();
 #pragma warning restore CA2213
     private volatile string? _exceededLimit;
 
@@ -21,7 +21,7 @@ internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDi
     public string Phase { get; set; } = "";
 
     /// <summary>The file that defines the current unit; null for none.</summary>
-    public SourcePosition? At { get; set; }
+    public SourcePosition? Position { get; set; }
 
     /// <summary>The share of the process's CPU time since the unit began, in seconds.</summary>
     public double CpuSeconds { get; set; }
@@ -37,7 +37,7 @@ internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDi
     }
 
     /// <summary>A token that is canceled the first time that a unit exceeds a limit.</summary>
-    public CancellationToken StopToken => _stop.Token;
+    public CancellationToken StopToken => _stopSource.Token;
 
     /// <inheritdoc cref="ResourceMonitor.BeginUnit"/>
     public void BeginUnit(string phase, SourcePosition? at) => monitor.BeginUnit(this, phase, at);
@@ -46,7 +46,7 @@ internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDi
     public void Stop(string limit)
     {
         ExceededLimit = limit;
-        _stop.Cancel();
+        _stopSource.Cancel();
     }
 
     public void Dispose() => monitor.End(this);

@@ -9,20 +9,20 @@ namespace Spof.Files;
 /// </summary>
 /// <param name="process">The process; null to measure nothing.</param>
 /// <param name="getLimits">Returns the current limits.</param>
-internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceUse> getLimits)
+internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceUsage> getLimits)
 {
     /// <summary>The name of the CPU time limit in messages.</summary>
-    public const string CpuTime = "CPU time";
+    public const string CpuTimeLimitName = "CPU time";
 
-    private const string Memory = "memory";
+    private const string MemoryLimitName = "memory";
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan SamplingInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _lock = new();
-    private readonly List<MonitoredWork> _running = [];
-    private ResourceUse _last;
+    private readonly List<MonitoredWork> _runningWork = [];
+    private ResourceUsage _lastSample;
     private double _cpuSeconds;
-    private int _stoppedUnits;
+    private int _stoppedUnitCount;
     private bool _isSampling;
 
     /// <summary>Monitors work until the result is disposed.</summary>
@@ -35,7 +35,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
         {
             if (process is not null && !_isSampling)
             {
-                (_isSampling, _last) = (true, process.Measure());
+                (_isSampling, _lastSample) = (true, process.Measure());
 
                 // A timer would not fire while all thread pool threads are busy.
                 new Thread(() => SampleWhileRunning(process)) { IsBackground = true, Name = "scan budget" }.Start();
@@ -43,7 +43,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
 
             var work = new MonitoredWork(this, canStop);
             BeginUnit(work, phase, at);
-            _running.Add(work);
+            _runningWork.Add(work);
             return work;
         }
     }
@@ -53,8 +53,8 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     {
         lock (_lock)
         {
-            (work.Phase, work.At, work.ExceededLimit) = (phase, at, null);
-            (work.CpuSeconds, work.MemoryAtStart) = (0, _last.MemoryBytes);
+            (work.Phase, work.Position, work.ExceededLimit) = (phase, at, null);
+            (work.CpuSeconds, work.MemoryAtStart) = (0, _lastSample.MemoryBytes);
         }
     }
 
@@ -63,7 +63,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     {
         lock (_lock)
         {
-            _running.Remove(work);
+            _runningWork.Remove(work);
         }
     }
 
@@ -71,17 +71,17 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     {
         while (true)
         {
-            Thread.Sleep(Interval);
+            Thread.Sleep(SamplingInterval);
             string? failure;
             lock (_lock)
             {
-                _isSampling = _running.Count > 0;
+                _isSampling = _runningWork.Count > 0;
                 if (!_isSampling)
                 {
                     return;
                 }
 
-                failure = Check(measured.Measure());
+                failure = EnforceLimits(measured.Measure());
             }
 
             if (failure is not null)
@@ -93,35 +93,35 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     }
 
     /// <summary>Stops units that exceed their share. Returns an error message if the scan exceeds a limit, or null.</summary>
-    private string? Check(ResourceUse now)
+    private string? EnforceLimits(ResourceUsage now)
     {
-        var (limits, elapsed) = (getLimits(), now.CpuSeconds - _last.CpuSeconds);
-        (_last, _cpuSeconds) = (now, _cpuSeconds + elapsed);
+        var (limits, elapsed) = (getLimits(), now.CpuSeconds - _lastSample.CpuSeconds);
+        (_lastSample, _cpuSeconds) = (now, _cpuSeconds + elapsed);
 
         // .NET has no portable way to read the CPU time of another thread, so the units share it equally.
-        var units = _running.FindAll(work => work.CanStop);
+        var units = _runningWork.FindAll(work => work.CanStop);
         units.ForEach(unit => unit.CpuSeconds += elapsed / units.Count);
         if (_cpuSeconds > limits.CpuSeconds)
         {
-            return DescribeFailure($"{limits.CpuSeconds:0} s of {CpuTime}");
+            return DescribeFailure($"{limits.CpuSeconds:0} s of {CpuTimeLimitName}");
         }
 
         if (now.MemoryBytes > limits.MemoryBytes)
         {
-            return DescribeFailure($"{limits.MemoryBytes / 1024 / 1024:0} MB of {Memory}");
+            return DescribeFailure($"{limits.MemoryBytes / 1024 / 1024:0} MB of {MemoryLimitName}");
         }
 
         foreach (var unit in units.Where(unit => unit.ExceededLimit is null))
         {
             // Each stopped unit lowers the share of the others, so that many expensive units leave time for the cheap ones.
-            if (unit.CpuSeconds * (1 + _stoppedUnits) > limits.CpuSeconds - _cpuSeconds)
+            if (unit.CpuSeconds * (1 + _stoppedUnitCount) > limits.CpuSeconds - _cpuSeconds)
             {
-                _stoppedUnits++;
-                unit.Stop(CpuTime);
+                _stoppedUnitCount++;
+                unit.Stop(CpuTimeLimitName);
             }
             else if (now.MemoryBytes - unit.MemoryAtStart > limits.MemoryBytes - now.MemoryBytes)
             {
-                unit.Stop(Memory);
+                unit.Stop(MemoryLimitName);
             }
         }
 
@@ -131,8 +131,8 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     private string DescribeFailure(FormattableString limit)
     {
         // Name the most expensive unit, or else the innermost phase.
-        var work = _running.OrderBy(work => work.CpuSeconds).Last();
-        var place = work.At is null or { Path: "." } ? "" : $" ({work.At.Path})";
-        return $"The scan exceeded its limit of {limit.ToString(CultureInfo.InvariantCulture)} while {work.Phase}{place}. Nothing was written. {ScanBudget.Advice}";
+        var work = _runningWork.OrderBy(work => work.CpuSeconds).Last();
+        var location = work.Position is null or { Path: "." } ? "" : $" ({work.Position.Path})";
+        return $"The scan exceeded its limit of {limit.ToString(CultureInfo.InvariantCulture)} while {work.Phase}{location}. Nothing was written. {ScanBudget.RaiseLimitsAdvice}";
     }
 }

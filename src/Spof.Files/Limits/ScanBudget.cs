@@ -14,7 +14,7 @@ namespace Spof.Files;
 public sealed class ScanBudget
 {
     /// <summary>The advice that ends every message about a limit.</summary>
-    public const string Advice = "If you trust the files, raise the limits with --limit-factor.";
+    public const string RaiseLimitsAdvice = "If you trust the files, raise the limits with --limit-factor.";
 
     private const double Megabyte = 1024 * 1024;
     private const double BaseSteps = 40_000_000;
@@ -30,7 +30,7 @@ public sealed class ScanBudget
 
     private readonly double _factor;
     private readonly ResourceMonitor _monitor;
-    private readonly ConcurrentDictionary<string, bool> _inputs = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _countedInputPaths = new(StringComparer.Ordinal);
     private long _inputBytes;
 
     /// <summary>Initializes the limits for one scan.</summary>
@@ -58,13 +58,16 @@ public sealed class ScanBudget
     /// <param name="at">The file that defines the unit.</param>
     /// <param name="limit">The name of the limit, which follows "limit on" in the message.</param>
     internal static Gap CreateGap(SourcePosition at, string limit) =>
-        new(at, $"Not fully analyzed: it exceeds the scan's limit on {limit}. {Advice}", GapKind.Error) { IsOverLimit = true };
+        new(at, $"Not fully analyzed: it exceeds the scan's limit on {limit}. {RaiseLimitsAdvice}", GapKind.Error)
+        {
+            IsOverLimit = true,
+        };
 
     /// <summary>Raises the limits on CPU time and memory for a file that is read. Any thread can call this method.</summary>
     /// <param name="realPath">The path with its links resolved. A file counts once, however many links lead to it.</param>
     /// <param name="bytes">The size of the file.</param>
     internal void AddInput(string realPath, long bytes) =>
-        Interlocked.Add(ref _inputBytes, _inputs.TryAdd(realPath, true) ? bytes : 0);
+        Interlocked.Add(ref _inputBytes, _countedInputPaths.TryAdd(realPath, true) ? bytes : 0);
 
     /// <summary>Raises the step limit for a manifest. Source files add no steps, because they are read in parallel.</summary>
     internal void AddSteps(long manifestBytes) => StepsLeft += _factor * StepsPerByte * manifestBytes;
@@ -79,14 +82,14 @@ public sealed class ScanBudget
     /// Monitors CPU time and memory until the result is disposed. Terminates the process if they exceed a limit.
     /// </summary>
     /// <param name="phase">A description of the work that follows "while" in messages.</param>
-    internal MonitoredWork Monitor(string phase) => _monitor.Start(phase, null, canStop: false);
+    internal MonitoredWork StartMonitoring(string phase) => _monitor.Start(phase, null, canStop: false);
 
-    /// <summary>Runs monitored work on a <see cref="LargeStack"/> and waits for it.</summary>
-    /// <inheritdoc cref="Monitor"/>
+    /// <summary>Runs monitored work on a <see cref="LargeStackThread"/> and waits for it.</summary>
+    /// <inheritdoc cref="StartMonitoring"/>
     internal T Run<T>(string phase, Func<T> work)
     {
-        using var monitored = Monitor(phase);
-        return LargeStack.Start(work).GetAwaiter().GetResult();
+        using var monitored = StartMonitoring(phase);
+        return LargeStackThread.Start(work).GetAwaiter().GetResult();
     }
 
     /// <inheritdoc cref="Run{T}"/>
@@ -97,15 +100,15 @@ public sealed class ScanBudget
         });
 
     /// <summary>Runs work that checks <see cref="MonitoredWork.ExceededLimit"/> and stops its current unit by itself.</summary>
-    /// <inheritdoc cref="Monitor"/>
+    /// <inheritdoc cref="StartMonitoring"/>
     internal T RunUnits<T>(string phase, Func<MonitoredWork, T> work)
     {
         using var monitored = _monitor.Start(phase, null, canStop: true);
-        return LargeStack.Start(() => work(monitored)).GetAwaiter().GetResult();
+        return LargeStackThread.Start(() => work(monitored)).GetAwaiter().GetResult();
     }
 
     /// <summary>
-    /// Runs one unit of work on a <see cref="LargeStack"/>. If it exceeds its share, its token is canceled and this method
+    /// Runs one unit of work on a <see cref="LargeStackThread"/>. If it exceeds its share, its token is canceled and this method
     /// returns without waiting, because the compiler can ignore the token. The work stays monitored until it ends.
     /// </summary>
     /// <param name="at">The file that defines the unit.</param>
@@ -116,7 +119,7 @@ public sealed class ScanBudget
     internal Gap? RunUnit(SourcePosition at, string phase, Action<CancellationToken> work, CancellationToken cancellationToken)
     {
         var monitored = _monitor.Start(phase, at, canStop: true);
-        var task = LargeStack.Start(() =>
+        var task = LargeStackThread.Start(() =>
         {
             using (monitored)
             {
@@ -137,7 +140,7 @@ public sealed class ScanBudget
         }
     }
 
-    private ResourceUse GetLimits()
+    private ResourceUsage GetLimits()
     {
         var bytes = Interlocked.Read(ref _inputBytes);
         return new(

@@ -9,34 +9,37 @@ internal static class ComponentFactory
     /// <param name="projects">The projects whose code runs in the workload.</param>
     public static Component Create(string id, WorkloadDeclaration workload, ImmutableArray<CodeProject> projects)
     {
-        var (kind, technology) = KindOf(workload, projects.Length > 0);
-        var replication = ReplicationOf(workload, kind);
+        var (kind, technology) = ClassifyWorkload(workload, projects.Length > 0);
+        var replication = GetReplication(workload, kind);
         var unknowns = workload.Unknowns;
         if (workload.Instances.Reason is { } reason && !workload.Instances.IsExact && workload.Cloud?.IsManaged != true)
         {
-            unknowns = unknowns.Add(new Unknown("instances", reason, workload.InstancesAt.At));
+            unknowns = unknowns.Add(new UnknownFact("instances", reason, workload.InstancesAt.At));
         }
 
         if (replication.Style == ReplicationStyle.Unknown)
         {
-            unknowns = unknowns.Add(NoReplication(workload.Instances, workload.InstancesAt.At));
+            unknowns = unknowns.Add(CreateUnknownReplication(workload.Instances, workload.InstancesAt.At));
         }
 
-        var (capacity, noCapacity) = Capacities.CapacityOfWorkload(workload);
-        if (noCapacity is not null)
+        var (capacity, unknownCapacity) = WorkloadCapacityCalculator.CalculateCapacity(workload);
+        if (unknownCapacity is not null)
         {
-            unknowns = unknowns.Add(noCapacity);
+            unknowns = unknowns.Add(unknownCapacity);
         }
 
         ImmutableArray<string> aliases = id == workload.Id ? [] : [workload.Id];
         ImmutableArray<Evidence> declarationEvidence = workload.InstancesAt == workload.At ? [] : [workload.At];
         var drainBlockedBy =
-            workload.DisruptionBudget is { } budget && budget.LetsNoneGo(budget.Covered ?? workload.Instances) ? budget.At : null;
+            workload.DisruptionBudget is { } budget
+            && budget.IsBlockingAllEvictions(budget.SelectedInstances ?? workload.Instances)
+                ? budget.At
+                : null;
 
         // Adding a second container to a database does not create a standby, so that fix is not offered.
         var instanceFix = workload.Kind is null && kind.IsStore() ? null : workload.InstanceFix;
         bool? hasPersistentVolume =
-            workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.MayKeepData);
+            workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.CanHoldPersistentData);
         return new Component
         {
             Id = id,
@@ -45,25 +48,25 @@ internal static class ComponentFactory
             Kind = kind,
             Technology = technology,
             Instances = workload.Instances,
-            Required = RequiredOf(workload.Instances, replication.Style),
-            RequiredToWrite = RequiredToWrite(workload.Instances, replication.SynchronousStandbys),
+            Required = GetRequiredInstances(workload.Instances, replication.Style),
+            RequiredToWrite = GetInstancesRequiredToWrite(workload.Instances, replication.SynchronousStandbys),
             Replication = replication.Style,
             Failover = replication.Failover,
             // A job runs once and exits, so losing its instance is not a failure.
             CanFail = workload.Role != WorkloadRole.Job,
-            Placements = Placements.PlacementsOfWorkload(workload),
-            Resources = Capacities.ResourcesOf(workload),
+            Placements = PlacementCalculator.CalculatePlacements(workload),
+            Resources = WorkloadCapacityCalculator.GetInstanceResources(workload),
             Capacity = capacity,
             Update = workload.Update,
             UpdateAt = workload.UpdateAt,
             DrainBlockedBy = drainBlockedBy,
             InstanceFix = instanceFix,
             Cloud = workload.Cloud,
-            Checks = workload.Checks,
+            Checks = workload.FailedChecks,
             Repair = workload.Repair,
             Relocation = workload.Relocation,
             HasLastingVolume = hasPersistentVolume,
-            SharedParts = [.. SharedParts(workload)],
+            SharedParts = [.. GetSharedParts(workload)],
             RequiredObjects = workload.RequiredObjects.IsEmpty ? null : workload.RequiredObjects,
             Projects = [.. projects.Select(p => p.Id)],
             Evidence = [workload.InstancesAt, .. declarationEvidence, .. replication.Evidence],
@@ -72,23 +75,23 @@ internal static class ComponentFactory
     }
 
     /// <summary>Returns the distinct images and configuration objects that all instances share, images first.</summary>
-    private static IEnumerable<SharedPart> SharedParts(WorkloadDeclaration workload) =>
+    private static IEnumerable<SharedWorkloadResource> GetSharedParts(WorkloadDeclaration workload) =>
         workload
-            .Containers.Where(c => c is { IsInit: false, Image: not null, ImageAt: not null })
-            .Select(c => new SharedPart(SharedPartKind.Image, "image:" + c.Image, c.Image!, c.ImageAt!))
+            .Containers.Where(c => c is { IsInitContainer: false, Image: not null, ImageAt: not null })
+            .Select(c => new SharedWorkloadResource(SharedResourceKind.Image, "image:" + c.Image, c.Image!, c.ImageAt!))
             .Concat(workload.Configuration)
             .DistinctBy(p => p.Id);
 
     /// <summary>Creates a component for a single instance of a workload that callers address directly.</summary>
-    public static Component PodOf(Component workload, string id, string name) =>
+    public static Component CreatePod(Component workload, string id, string name) =>
         workload with
         {
             Id = id,
             Aliases = [],
             Name = name,
             LivesOn = workload.Id,
-            Instances = Count.Exactly(1),
-            Required = Count.Exactly(1),
+            Instances = Count.FromExact(1),
+            Required = Count.FromExact(1),
             RequiredToWrite = null,
             Replication = ReplicationStyle.None,
             Failover = Failover.None,
@@ -103,24 +106,24 @@ internal static class ComponentFactory
         };
 
     /// <summary>Returns a copy of the component with the kind and technology that a client library identified.</summary>
-    public static Component As(Component component, ComponentKind kind, string technology)
+    public static Component WithKind(Component component, ComponentKind kind, string technology)
     {
-        var known = component with { Kind = kind, Technology = technology };
+        var updated = component with { Kind = kind, Technology = technology };
         if (!kind.IsStore() || component.Replication != ReplicationStyle.None)
         {
-            return known;
+            return updated;
         }
 
         if (component.Instances.Max == 1)
         {
-            return known with { Failover = Failover.None };
+            return updated with { Failover = Failover.None };
         }
 
-        return known with
+        return updated with
         {
             Replication = ReplicationStyle.Unknown,
             Failover = Failover.Unknown,
-            Unknowns = known.Unknowns.Add(NoReplication(component.Instances, component.Evidence[0].At)),
+            Unknowns = updated.Unknowns.Add(CreateUnknownReplication(component.Instances, component.Evidence[0].At)),
         };
     }
 
@@ -128,19 +131,19 @@ internal static class ComponentFactory
     /// <param name="address">The address of the host.</param>
     /// <param name="kind">The kind of the component.</param>
     /// <param name="technology">The display name of the technology or category.</param>
-    /// <param name="unknownBecause">
+    /// <param name="unknownRedundancyReason">
     /// The reason that redundancy is unknown, or null for a third party, which counts as one.
     /// </param>
     /// <param name="at">The evidence that mentions the host.</param>
-    public static Component External(
+    public static Component CreateExternalHost(
         EndpointAddress address,
         ComponentKind kind,
         string? technology,
-        string? unknownBecause,
+        string? unknownRedundancyReason,
         Evidence at
     )
     {
-        var instances = unknownBecause is null ? Count.Exactly(1) : Count.Unknown(unknownBecause);
+        var instances = unknownRedundancyReason is null ? Count.FromExact(1) : Count.CreateUnknown(unknownRedundancyReason);
         var replication = kind.IsStore() ? ReplicationStyle.Unknown : ReplicationStyle.None;
         return new()
         {
@@ -149,30 +152,30 @@ internal static class ComponentFactory
             Kind = kind,
             Technology = technology,
             Instances = instances,
-            Required = Count.Exactly(1),
+            Required = Count.FromExact(1),
             Replication = replication,
             Evidence = [at],
-            Unknowns = unknownBecause is null ? [] : [new Unknown("redundancy", unknownBecause, at.At)],
+            Unknowns = unknownRedundancyReason is null ? [] : [new UnknownFact("redundancy", unknownRedundancyReason, at.At)],
         };
     }
 
     /// <summary>Creates a component for a deployable project that no manifest deploys.</summary>
-    public static Component OfProject(CodeProject project) =>
+    public static Component CreateForUndeployedProject(CodeProject project) =>
         new()
         {
             Id = project.Id,
             Name = project.AssemblyName,
             Kind = ComponentKind.Workload,
             Technology = ".NET",
-            Instances = Count.Unknown("no manifest deploys the project"),
-            Required = Count.Exactly(1),
+            Instances = Count.CreateUnknown("no manifest deploys the project"),
+            Required = Count.FromExact(1),
             Projects = [project.Id],
             Evidence = [new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName)],
-            Unknowns = [new Unknown("instances", "no manifest deploys the project", new SourcePosition(project.Path, 1))],
+            Unknowns = [new UnknownFact("instances", "no manifest deploys the project", new SourcePosition(project.Path, 1))],
         };
 
     /// <summary>Creates a component that only groups others and cannot fail, such as a route, cluster or shared name.</summary>
-    public static Component Virtual(
+    public static Component CreateVirtual(
         string id,
         string name,
         ComponentKind kind,
@@ -185,16 +188,16 @@ internal static class ComponentFactory
             Name = name,
             Kind = kind,
             Technology = technology,
-            Instances = Count.Exactly(1),
-            Required = Count.Exactly(1),
+            Instances = Count.FromExact(1),
+            Required = Count.FromExact(1),
             CanFail = false,
             Evidence = evidence,
         };
 
-    private static Unknown NoReplication(Count instances, SourcePosition at) =>
+    private static UnknownFact CreateUnknownReplication(Count instances, SourcePosition at) =>
         new("replication", $"instances: {instances}, but the manifest does not configure replication", at);
 
-    private static (ComponentKind Kind, string? Technology) KindOf(WorkloadDeclaration workload, bool hasProject)
+    private static (ComponentKind Kind, string? Technology) ClassifyWorkload(WorkloadDeclaration workload, bool hasProject)
     {
         if (workload.Kind is { } declared)
         {
@@ -207,9 +210,9 @@ internal static class ComponentFactory
         }
 
         // The first recognized container determines the kind, so that sidecars are ignored.
-        foreach (var container in workload.Containers.Where(c => !c.IsInit))
+        foreach (var container in workload.Containers.Where(c => !c.IsInitContainer))
         {
-            if (container.Image is { } image && container.Build is null && OfContainer(image, container) is { } byImage)
+            if (container.Image is { } image && container.Build is null && ClassifyContainer(image, container) is { } byImage)
             {
                 if (byImage.Kind != ComponentKind.Workload || workload.Containers.Length == 1)
                 {
@@ -222,35 +225,35 @@ internal static class ComponentFactory
             }
         }
 
-        var built = workload.Containers.Any(c => c.Build is not null);
-        foreach (var port in workload.Containers.Where(c => !c.IsInit).SelectMany(c => c.Ports))
+        var hasBuiltImage = workload.Containers.Any(c => c.Build is not null);
+        foreach (var port in workload.Containers.Where(c => !c.IsInitContainer).SelectMany(c => c.Ports))
         {
-            if (!built && ComponentKinds.OfPort(port) is { } byPort)
+            if (!hasBuiltImage && ComponentClassifier.ClassifyByPort(port) is { } byPort)
             {
                 return byPort;
             }
         }
 
-        return OfBuilt(workload) ?? (ComponentKind.Workload, null);
+        return ClassifyBuiltImage(workload) ?? (ComponentKind.Workload, null);
     }
 
     /// <summary>Classifies by command first. If command and image agree on the kind, the image's product name is used.</summary>
-    private static (ComponentKind Kind, string Technology)? OfContainer(string image, ContainerDeclaration container)
+    private static (ComponentKind Kind, string Technology)? ClassifyContainer(string image, ContainerDeclaration container)
     {
-        var byImage = ProductImages.ProductFromImage(image);
-        var byCommand = ComponentKinds.OfCommand(container.Arguments);
+        var byImage = ProductImages.FindProductByImage(image);
+        var byCommand = ComponentClassifier.ClassifyByCommand(container.Arguments);
         return byCommand is null || byCommand?.Kind == byImage?.Kind ? byImage : byCommand;
     }
 
     /// <summary>Classifies a locally built image as a known product only if both it and the workload have that name.</summary>
-    private static (ComponentKind Kind, string? Technology)? OfBuilt(WorkloadDeclaration workload) =>
+    private static (ComponentKind Kind, string? Technology)? ClassifyBuiltImage(WorkloadDeclaration workload) =>
         workload.Containers is [{ Build: { EntryAssembly: null, ProjectFiles.IsEmpty: true }, Image: { } image }]
-        && ProductImages.ProductFromName(workload.Name) is { } byName
-        && ProductImages.ProductFromImage(image) == byName
+        && ProductImages.FindProductByName(workload.Name) is { } byName
+        && ProductImages.FindProductByImage(image) == byName
             ? byName
             : null;
 
-    private static ReplicationDeclaration ReplicationOf(WorkloadDeclaration workload, ComponentKind kind)
+    private static ReplicationDeclaration GetReplication(WorkloadDeclaration workload, ComponentKind kind)
     {
         if (workload.Replication is { Members.Length: <= 1 } declared)
         {
@@ -273,14 +276,14 @@ internal static class ComponentFactory
     }
 
     /// <summary>Returns the number of instances that a write needs (primary plus synchronous standbys), or null.</summary>
-    private static Count? RequiredToWrite(Count instances, int standbys) =>
-        standbys > 0 && instances.Min is > 1 and { } n ? Count.Exactly(Math.Min(n, standbys + 1)) : null;
+    private static Count? GetInstancesRequiredToWrite(Count instances, int standbys) =>
+        standbys > 0 && instances.Min is > 1 and { } n ? Count.FromExact(Math.Min(n, standbys + 1)) : null;
 
     /// <summary>
     /// Returns the number of members that must be up: a majority for a quorum, all for sharded or independent members, and
     /// otherwise one, which is reported as an assumption.
     /// </summary>
-    public static int Needed(int members, ReplicationStyle style) =>
+    public static int GetRequiredMemberCount(int members, ReplicationStyle style) =>
         style switch
         {
             ReplicationStyle.Quorum => (members / 2) + 1,
@@ -288,15 +291,15 @@ internal static class ComponentFactory
             _ => 1,
         };
 
-    private static Count RequiredOf(Count instances, ReplicationStyle style)
+    private static Count GetRequiredInstances(Count instances, ReplicationStyle style)
     {
         if (instances.Min is { } minimum)
         {
-            return Count.Exactly(Needed(minimum, style));
+            return Count.FromExact(GetRequiredMemberCount(minimum, style));
         }
 
         return style is ReplicationStyle.Quorum or ReplicationStyle.Sharded
-            ? Count.Unknown("the number of members is unknown")
-            : Count.Exactly(1);
+            ? Count.CreateUnknown("the number of members is unknown")
+            : Count.FromExact(1);
     }
 }

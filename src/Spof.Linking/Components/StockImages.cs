@@ -5,10 +5,10 @@ namespace Spof.Linking;
 /// <summary>Recognizes stores that cannot replicate because they run a stock image without replication settings.</summary>
 internal static class StockImages
 {
-    private const string OfficialPrefix = "library/";
+    private const string OfficialImagePrefix = "library/";
 
     /// <summary>Repositories whose entry point starts one standalone server unless it is configured otherwise.</summary>
-    private static readonly FrozenSet<string> Standalone = FrozenSet.Create(
+    private static readonly FrozenSet<string> StandaloneRepositories = FrozenSet.Create(
         StringComparer.Ordinal,
         "postgres",
         "postgis/postgis",
@@ -48,27 +48,27 @@ internal static class StockImages
         // An init container or a sidecar can set up replication, but a metrics exporter cannot.
         ContainerDeclaration[] containers = [.. workload.Containers.Where(c => !IsExporter(c))];
         return containers is [{ Image: { } image, Build: null } container]
-            && Standalone.Contains(GetRepository(image))
+            && StandaloneRepositories.Contains(GetRepository(image))
             && !workload.Volumes.Any(MayHoldConfiguration)
             && !container.Environment.Select(v => v.Key).Concat(container.Arguments).Any(IsReplicationHint)
             && !container.Arguments.Any(a => a is "-c" || a.EndsWith("sh", StringComparison.Ordinal));
     }
 
     private static bool IsExporter(ContainerDeclaration container) =>
-        container.Image is { } image && ImageName.Short(image).Contains("exporter", StringComparison.OrdinalIgnoreCase);
+        container.Image is { } image && ImageName.GetShortName(image).Contains("exporter", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
     /// Returns the repository of an image without the <c>library/</c> prefix that mirrors give official images.
     /// </summary>
     private static string GetRepository(string image)
     {
-        var repository = ImageName.Repository(image);
-        var start = repository.LastIndexOf(OfficialPrefix, StringComparison.Ordinal);
-        return start < 0 ? repository : repository[(start + OfficialPrefix.Length)..];
+        var repository = ImageName.GetRepository(image);
+        var start = repository.LastIndexOf(OfficialImagePrefix, StringComparison.Ordinal);
+        return start < 0 ? repository : repository[(start + OfficialImagePrefix.Length)..];
     }
 
     private static bool MayHoldConfiguration(VolumeDeclaration volume) =>
-        volume.Kind == VolumeKind.Configuration || (volume.Kind == VolumeKind.Host && !volume.MayKeepData);
+        volume.Kind == VolumeKind.Configuration || (volume.Kind == VolumeKind.Host && !volume.CanHoldPersistentData);
 
     private static bool IsReplicationHint(string text) =>
         Array.Exists(ReplicationHints, hint => text.Contains(hint, StringComparison.OrdinalIgnoreCase));

@@ -10,29 +10,34 @@ public static class ConfiguredPrograms
     /// <param name="program">The program, whose dependencies may be conditional on settings.</param>
     /// <param name="closure">The program and the projects that it references.</param>
     /// <param name="configuration">The effective configuration of one deployment.</param>
-    internal static CodeProject Decide(
+    internal static CodeProject ApplyConfiguration(
         CodeProject program,
         IEnumerable<CodeProject> closure,
         EffectiveConfiguration configuration
     )
     {
-        var fallbacks = new SharedFallbacks(closure.SelectMany(project => project.Dependencies), configuration);
+        var fallbacks = new SameServerFallbackDetector(closure.SelectMany(project => project.Dependencies), configuration);
         return program with
         {
             SupersededDependencies = program.SupersededDependencies.AddRange(
-                program.ConditionalDependencies.Where(d => !MayHold(d.When, configuration)).Select(d => d.Id)
+                program.ConditionalDependencies.Where(d => !CanAnyConditionHold(d.When, configuration)).Select(d => d.Id)
             ),
             Entries =
             [
                 .. program
-                    .Entries.Where(e => e.When.IsEmpty || MayHold(e.When, configuration))
+                    .Entries.Where(e => e.When.IsEmpty || CanAnyConditionHold(e.When, configuration))
                     .Select(fallbacks.Apply)
                     .Select(e => ResolveConditionalDependencies(e, configuration)),
             ],
             Messages =
             [
                 .. program.Messages.Select(m =>
-                    m.Key is { } key && configuration.Find(key)?.Plain is { Length: > 0 } name ? m with { Names = [name] } : m
+                    m.Key is { } key && configuration.Find(key)?.NonSecretValue is { Length: > 0 } name
+                        ? m with
+                        {
+                            Names = [name],
+                        }
+                        : m
                 ),
             ],
         };
@@ -43,7 +48,7 @@ public static class ConfiguredPrograms
             ? entry
             : entry with
             {
-                Needs = [.. entry.Needs.Select(n => Decide(n, configuration))],
+                Needs = [.. entry.Needs.Select(n => ApplyConfiguration(n, configuration))],
             };
 
     /// <summary>Returns the programs of a system as the analyzed targets configure them, once for each workload.</summary>
@@ -53,10 +58,10 @@ public static class ConfiguredPrograms
     /// </returns>
     public static ImmutableArray<CodeProject> GetAll(SystemModel system)
     {
-        var deployed = system.JudgedTargets.SelectMany(target => target.Programs).ToLookup(program => program.Id);
+        var deployed = system.AnalyzedTargets.SelectMany(target => target.Programs).ToLookup(program => program.Id);
         return
         [
-            .. DecideByFiles(system.Projects, system.Environment)
+            .. ApplyConfigurationFiles(system.Projects, system.Environment)
                 .SelectMany(project => deployed[project.Id].DefaultIfEmpty(project)),
         ];
     }
@@ -66,15 +71,23 @@ public static class ConfiguredPrograms
     /// </summary>
     /// <param name="projects">All projects of a system.</param>
     /// <param name="environment">The environment whose files apply, or null for Production.</param>
-    public static ImmutableArray<CodeProject> DecideByFiles(ImmutableArray<CodeProject> projects, string? environment)
+    public static ImmutableArray<CodeProject> ApplyConfigurationFiles(ImmutableArray<CodeProject> projects, string? environment)
     {
-        var closure = new ProjectClosure(projects);
+        var closure = new ProjectReferenceGraph(projects);
         return
         [
             .. from project in projects
-            let parts = closure.WithReferences(project).ToArray()
-            let configuration = new EffectiveConfiguration(parts.Reverse().SelectMany(r => r.Configuration), null, environment)
-            select IncludeDependencies(Decide(project, parts, configuration), parts, configuration),
+            let programProjects = closure.GetProjectAndReferences(project).ToArray()
+            let configuration = new EffectiveConfiguration(
+                programProjects.Reverse().SelectMany(r => r.Configuration),
+                null,
+                environment
+            )
+            select IncludeDependencies(
+                ApplyConfiguration(project, programProjects, configuration),
+                programProjects,
+                configuration
+            ),
         ];
     }
 
@@ -91,16 +104,23 @@ public static class ConfiguredPrograms
                 .. closure
                     .SelectMany(project => project.Dependencies)
                     .Where(dependency => !program.SupersededDependencies.Contains(dependency.Id))
-                    .Select(dependency => dependency with { Address = configuration.Choose(dependency.Address) }),
+                    .Select(dependency =>
+                        dependency with
+                        {
+                            Address = configuration.SelectConfiguredAddress(dependency.Address),
+                        }
+                    ),
             ],
         };
 
-    private static bool MayHold(ImmutableArray<SettingCondition> alternatives, EffectiveConfiguration configuration) =>
-        alternatives.Any(when => FindObstacle(when, configuration) is not (_, false));
+    private static bool CanAnyConditionHold(
+        ImmutableArray<SettingCondition> alternatives,
+        EffectiveConfiguration configuration
+    ) => alternatives.Any(when => FindUnsatisfiedCondition(when, configuration) is not (_, false));
 
-    private static EntryNeed Decide(EntryNeed need, EffectiveConfiguration configuration)
+    private static ProgramEntryDependency ApplyConfiguration(ProgramEntryDependency need, EffectiveConfiguration configuration)
     {
-        if (FindObstacle(need.When, configuration) is not var (when, holds))
+        if (FindUnsatisfiedCondition(need.When, configuration) is not var (when, holds))
         {
             return need with { When = null };
         }
@@ -111,17 +131,17 @@ public static class ConfiguredPrograms
             false => need with
             {
                 When = null,
-                Level = Weaker(need.Level, NeedLevel.Soft),
+                Level = GetWeakerLevel(need.Level, DependencyImpact.Soft),
                 Reason = $"the setting '{when.Key}' selects another branch",
             },
             _ => need with
             {
                 When = null,
-                Level = Weaker(need.Level, NeedLevel.Unknown),
+                Level = GetWeakerLevel(need.Level, DependencyImpact.Unknown),
                 Reason =
                     $"it depends on the setting '{when.Key}', and "
                     + (
-                        setting is null or { Plain.Length: 0 }
+                        setting is null or { NonSecretValue.Length: 0 }
                             ? "no file or variable sets it"
                             : setting.UnknownReason ?? "its value cannot be compared"
                     ),
@@ -132,7 +152,7 @@ public static class ConfiguredPrograms
     /// <summary>
     /// Returns the first false part of a condition, else the first unknown part, or null if all parts are true.
     /// </summary>
-    private static (SettingCondition Part, bool? Holds)? FindObstacle(
+    private static (SettingCondition Part, bool? Holds)? FindUnsatisfiedCondition(
         SettingCondition? condition,
         EffectiveConfiguration configuration
     )
@@ -140,7 +160,7 @@ public static class ConfiguredPrograms
         (SettingCondition, bool?)? unknown = null;
         for (var part = condition; part is not null; part = part.And)
         {
-            var holds = Holds(part, configuration);
+            var holds = EvaluateCondition(part, configuration);
             if (holds == false)
             {
                 return (part, false);
@@ -156,7 +176,7 @@ public static class ConfiguredPrograms
     /// Evaluates a condition on a setting. Returns null if the value is unknown or empty, because an empty value is usually a
     /// placeholder for a secret that is supplied at deployment.
     /// </summary>
-    internal static bool? Holds(SettingCondition when, EffectiveConfiguration configuration)
+    internal static bool? EvaluateCondition(SettingCondition when, EffectiveConfiguration configuration)
     {
         if (when.Key == EffectiveConfiguration.EnvironmentKey)
         {
@@ -166,15 +186,15 @@ public static class ConfiguredPrograms
         var setting = configuration.Find(when.Key);
         if (setting is null)
         {
-            return HoldsWithoutValue(when, configuration);
+            return EvaluateConditionOnMissingKey(when, configuration);
         }
 
-        if (setting is { UnknownReason: not null } or { Plain.Length: 0 })
+        if (setting is { UnknownReason: not null } or { NonSecretValue.Length: 0 })
         {
             return null;
         }
 
-        if (setting.Plain is { } value)
+        if (setting.NonSecretValue is { } value)
         {
             return when.Values.Contains(value.ToLowerInvariant(), StringComparer.Ordinal) == when.IsOneOf;
         }
@@ -187,10 +207,10 @@ public static class ConfiguredPrograms
     /// Evaluates a condition on a key that has no value. A feature switch is then off, but a key that only has to be present,
     /// such as a connection string, can still come from a secret store.
     /// </summary>
-    private static bool? HoldsWithoutValue(SettingCondition when, EffectiveConfiguration configuration)
+    private static bool? EvaluateConditionOnMissingKey(SettingCondition when, EffectiveConfiguration configuration)
     {
         var testsPresence = when.Values.All(value => value.Length == 0);
-        if (configuration.Below(when.Key).Any())
+        if (configuration.GetChildSettings(when.Key).Any())
         {
             return testsPresence ? !when.IsOneOf : null;
         }
@@ -203,5 +223,5 @@ public static class ConfiguredPrograms
         return configuration.HasUnknownSources || (testsPresence && !configuration.IsComplete) ? null : false;
     }
 
-    private static NeedLevel Weaker(NeedLevel a, NeedLevel b) => a < b ? a : b;
+    private static DependencyImpact GetWeakerLevel(DependencyImpact a, DependencyImpact b) => a < b ? a : b;
 }

@@ -28,8 +28,8 @@ internal sealed class EffectiveConfiguration
         }
 
         Environment = environment
-            ?? _variables.GetValueOrDefault(EnvironmentKey)?.Plain
-            ?? _variables.GetValueOrDefault("DOTNET_ENVIRONMENT")?.Plain
+            ?? _variables.GetValueOrDefault(EnvironmentKey)?.NonSecretValue
+            ?? _variables.GetValueOrDefault("DOTNET_ENVIRONMENT")?.NonSecretValue
             ?? "Production";
         var applied = files
             .Where(f => f.Environment is null || string.Equals(f.Environment, Environment, StringComparison.OrdinalIgnoreCase))
@@ -68,7 +68,7 @@ internal sealed class EffectiveConfiguration
     /// Returns the setting that supplies an address, or null. If the key itself is not set, uses the first child setting that has
     /// endpoints, which covers a section bound to an options class.
     /// </summary>
-    public Setting? SettingOf(CodeAddress address)
+    public Setting? FindAddressSetting(CodeAddress address)
     {
         if (address.Key is not { } key)
         {
@@ -78,16 +78,16 @@ internal sealed class EffectiveConfiguration
         var setting =
             address.Origin == AddressOrigin.EnvironmentVariable
                 ? FindVariable(key)
-                : Find(key) ?? Below(key).FirstOrDefault(s => s.Endpoints.Length > 0);
-        return setting ?? OtherEndpoint(key);
+                : Find(key) ?? GetChildSettings(key).FirstOrDefault(s => s.Endpoints.Length > 0);
+        return setting ?? FindDefaultServiceEndpoint(key);
     }
 
     /// <summary>Returns the first address in a fallback chain whose key is set, or the first address if none is set.</summary>
-    public CodeAddress Choose(CodeAddress address)
+    public CodeAddress SelectConfiguredAddress(CodeAddress address)
     {
         for (var next = address; next is not null; next = next.Otherwise)
         {
-            if (SettingOf(next) is not null)
+            if (FindAddressSetting(next) is not null)
             {
                 return next;
             }
@@ -97,7 +97,7 @@ internal sealed class EffectiveConfiguration
     }
 
     /// <summary>Returns all settings nested under a key, such as the entries of a list, ordered by key.</summary>
-    public IEnumerable<Setting> Below(string key) =>
+    public IEnumerable<Setting> GetChildSettings(string key) =>
         _values
             .Where(v => v.Key.StartsWith(key + ":", StringComparison.OrdinalIgnoreCase))
             .OrderBy(v => v.Key, StringComparer.OrdinalIgnoreCase)
@@ -107,7 +107,7 @@ internal sealed class EffectiveConfiguration
     /// Returns the "http" or "default" endpoint of the service that a service discovery key names. An AppHost sets one key per
     /// endpoint, and all of them point to the same service.
     /// </summary>
-    private Setting? OtherEndpoint(string key) =>
+    private Setting? FindDefaultServiceEndpoint(string key) =>
         ConfigurationKey.Normalize(key).Split(':') is [var root, var service, _, "0"]
         && root.Equals("services", StringComparison.OrdinalIgnoreCase)
             ? Find($"services:{service}:http:0") ?? Find($"services:{service}:default:0")

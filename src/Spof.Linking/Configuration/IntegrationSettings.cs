@@ -8,7 +8,7 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
     /// <summary>Returns the dependency with its configured retries and timeout. A timeout set in code takes precedence.</summary>
     public CodeDependency Apply(CodeDependency dependency)
     {
-        var client = IsOn(dependency, "DisableRetry")
+        var client = IsFlagSet(dependency, "DisableRetry")
             ? dependency.Resilience with
             {
                 HasRetry = null,
@@ -18,15 +18,15 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
         if (
             client.HasRetry == true
             && (
-                Find(dependency, "ClientOptions:Retry:MaxRetries")
-                ?? Find(dependency, "ClientOptions:RetryOptions:MaximumRetries")
+                FindIntegrationSetting(dependency, "ClientOptions:Retry:MaxRetries")
+                ?? FindIntegrationSetting(dependency, "ClientOptions:RetryOptions:MaximumRetries")
             )
                 is { } retries
         )
         {
             client = client with
             {
-                Retries = ushort.TryParse(retries.Plain, CultureInfo.InvariantCulture, out var count) ? count : null,
+                Retries = ushort.TryParse(retries.NonSecretValue, CultureInfo.InvariantCulture, out var count) ? count : null,
             };
         }
 
@@ -34,8 +34,8 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
         {
             Resilience =
                 client.HasTimeout is null
-                && Find(dependency, "CommandTimeout") is { } limit
-                && uint.TryParse(limit.Plain, CultureInfo.InvariantCulture, out var seconds)
+                && FindIntegrationSetting(dependency, "CommandTimeout") is { } limit
+                && uint.TryParse(limit.NonSecretValue, CultureInfo.InvariantCulture, out var seconds)
                     ? client with
                     {
                         HasTimeout = true,
@@ -49,7 +49,7 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
     /// <summary>Returns a copy of the program without the entry dependencies that come from disabled health checks.</summary>
     public CodeProject WithoutDisabledChecks(CodeProject program, IEnumerable<CodeDependency> dependencies)
     {
-        var disabled = dependencies.Where(d => IsOn(d, "DisableHealthChecks")).Select(d => d.Id).ToHashSet();
+        var disabled = dependencies.Where(d => IsFlagSet(d, "DisableHealthChecks")).Select(d => d.Id).ToHashSet();
         return disabled.Count == 0
             ? program
             : program with
@@ -66,10 +66,10 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
             };
     }
 
-    private bool IsOn(CodeDependency dependency, string name) =>
-        bool.TryParse(Find(dependency, name)?.Plain, out var isOn) && isOn;
+    private bool IsFlagSet(CodeDependency dependency, string name) =>
+        bool.TryParse(FindIntegrationSetting(dependency, name)?.NonSecretValue, out var isOn) && isOn;
 
-    private Setting? Find(CodeDependency dependency, string name) =>
+    private Setting? FindIntegrationSetting(CodeDependency dependency, string name) =>
         dependency
             .Sections?.Select(section => configuration.Find($"{section}:{name}"))
             .FirstOrDefault(found => found is not null);

@@ -11,13 +11,13 @@ internal static class CloudEdges
             .ToLookup(p => p.Id, p => p.pool);
         foreach (var workload in graph.Declaration.Workloads)
         {
-            var id = graph.Find(workload.Id)!.Id;
-            if (!workload.RunsOn.IsEmpty)
+            var id = graph.FindComponent(workload.Id)!.Id;
+            if (!workload.MachineGroupIds.IsEmpty)
             {
                 AddNodeEdges(graph, workload, id, pools);
             }
 
-            if (!workload.Egress.IsEmpty)
+            if (!workload.EgressGatewayIds.IsEmpty)
             {
                 AddEgressEdges(graph, workload, id);
             }
@@ -29,24 +29,28 @@ internal static class CloudEdges
         var dependency = new Dependency
         {
             From = id,
-            Targets = [.. workload.RunsOn.SelectMany(c => NodesOf(workload.Placement, c, pools[c]))],
-            Strength = Strength.Hard,
-            Evidence = [workload.At with { How = Certainty.Inferred }],
+            Targets = [.. workload.MachineGroupIds.SelectMany(c => GetEligibleNodePoolIds(workload.Placement, c, pools[c]))],
+            Strength = DependencyStrength.Hard,
+            Evidence = [workload.At with { How = EvidenceCertainty.Inferred }],
         };
-        if (workload is not { Cloud: null, RunsOn.Length: > 1 })
+        if (workload is not { Cloud: null, MachineGroupIds.Length: > 1 })
         {
             graph.AddDependency(dependency);
             return;
         }
 
-        var unknown = new Unknown(Unknown.Strength, "the scanned files do not show which cluster it runs in", workload.At.At);
-        foreach (var cluster in workload.RunsOn)
+        var unknown = new UnknownFact(
+            UnknownFact.StrengthSubject,
+            "the scanned files do not show which cluster it runs in",
+            workload.At.At
+        );
+        foreach (var cluster in workload.MachineGroupIds)
         {
             graph.AddDependency(
                 dependency with
                 {
-                    Targets = NodesOf(workload.Placement, cluster, pools[cluster]),
-                    Strength = Strength.Unknown,
+                    Targets = GetEligibleNodePoolIds(workload.Placement, cluster, pools[cluster]),
+                    Strength = DependencyStrength.Unknown,
                     Unknowns = [unknown],
                 }
             );
@@ -56,12 +60,14 @@ internal static class CloudEdges
     private static void AddEgressEdges(TargetGraph graph, WorkloadDeclaration workload, string id)
     {
         var outboundCalls = graph
-            .DependenciesOf(id)
-            .Where(d => d.Targets.All(t => graph.Find(t) is { Kind: ComponentKind.ThirdParty } or { IsInOwnDomain: true }))
+            .GetDependencies(id)
+            .Where(d =>
+                d.Targets.All(t => graph.FindComponent(t) is { Kind: ComponentKind.ThirdParty } or { IsInOwnDomain: true })
+            )
             .ToList();
         foreach (var call in outboundCalls)
         {
-            graph.AddDependency(call with { Targets = workload.Egress, Needed = 1, Client = null, Weakness = null });
+            graph.AddDependency(call with { Targets = workload.EgressGatewayIds, Needed = 1, Client = null, Weakness = null });
         }
     }
 
@@ -70,9 +76,9 @@ internal static class CloudEdges
     /// client's product, picks the only one, the one that the program's settings or permissions reference, or the one with a
     /// similar name. Returns null if the choice is ambiguous.
     /// </summary>
-    public static WorkloadDeclaration? StoreOf(TargetGraph graph, Component caller, CodeDependency client)
+    public static WorkloadDeclaration? InferClientStore(TargetGraph graph, Component caller, CodeDependency client)
     {
-        var (target, product) = (graph.Declaration, ComponentKinds.OfClient(client.Technology)?.Technology);
+        var (target, product) = (graph.Declaration, ComponentClassifier.ClassifyByClientLibrary(client.Technology)?.Technology);
         var stores = target.Workloads.Where(w => w.Cloud is not null && w.Technology == product).ToList();
         if (stores.Count < 2 && target.Kind != TargetKind.Aspire)
         {
@@ -80,17 +86,23 @@ internal static class CloudEdges
         }
 
         var hosts = target
-            .Workloads.Where(w => graph.Find(w.Id)!.Id == caller.Id)
+            .Workloads.Where(w => graph.FindComponent(w.Id)!.Id == caller.Id)
             .SelectMany(w => w.Containers)
             .SelectMany(c => c.Environment)
             .SelectMany(s => s.Endpoints, (_, e) => e.Host)
             .ToHashSet();
-        var told = target
+        var referencedIds = target
             .Names.Where(n => hosts.Contains(n.Name))
             .SelectMany(n => n.WorkloadIds)
-            .Concat(target.Traffic.Where(t => graph.Find(t.FromWorkloadId)?.Id == caller.Id).Select(t => t.ToWorkloadId));
-        var name = NameLikeness.Stem(Spof.Text.ConfigurationKey.Leaf(client.Address.Key ?? client.Name));
-        var referencedStores = stores.IntersectBy(told, s => s.Id).ToList();
+            .Concat(
+                target
+                    .AllowedTraffic.Where(t => graph.FindComponent(t.FromWorkloadId)?.Id == caller.Id)
+                    .Select(t => t.ToWorkloadId)
+            );
+        var name = NameNormalizer.TrimConnectionSuffixes(
+            Spof.Text.ConfigurationKey.GetLeafName(client.Address.Key ?? client.Name)
+        );
+        var referencedStores = stores.IntersectBy(referencedIds, s => s.Id).ToList();
         if (referencedStores is [var only])
         {
             return only;
@@ -102,36 +114,45 @@ internal static class CloudEdges
         }
 
         var similarStores = stores.FindAll(s =>
-            name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal)
+            name.Length > 2 && NameNormalizer.Normalize(s.Name).Contains(name, StringComparison.Ordinal)
         );
         if (similarStores is [var similar])
         {
             return similar;
         }
 
-        return Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? referencedStores.FirstOrDefault() : null;
+        return Spof.Libraries.Server.FindByName(client.Technology)?.AwsEndpointPrefix is not null
+            ? referencedStores.FirstOrDefault()
+            : null;
     }
 
     /// <summary>
     /// Returns the ids of the node pools that match a pod's tolerations and node labels, or the cluster id if none does. A label
     /// that no pool declares, such as a system label, is assumed to be on every pool.
     /// </summary>
-    private static ImmutableArray<string> NodesOf(PlacementDeclaration pod, string cluster, IEnumerable<NodePool> pools)
+    private static ImmutableArray<string> GetEligibleNodePoolIds(
+        PlacementDeclaration pod,
+        string cluster,
+        IEnumerable<NodePool> pools
+    )
     {
         if (pod.Tolerations.IsEmpty)
         {
             return [cluster];
         }
 
-        var asked = pod.NodeLabels.Where(labels => pools.Any(pool => pool.Labels.Intersect(labels).Any())).ToList();
-        var fitting = pools
+        var requiredLabels = pod.NodeLabels.Where(labels => pools.Any(pool => pool.Labels.Intersect(labels).Any())).ToList();
+        var eligiblePools = pools
             .Prepend(new(cluster, [], []))
-            .Where(pool => pool.Taints.All(IsTolerated) && asked.TrueForAll(labels => pool.Labels.Intersect(labels).Any()));
-        return [.. fitting.Select(pool => pool.WorkloadId).Distinct().DefaultIfEmpty(cluster)];
+            .Where(pool =>
+                pool.Taints.All(IsTolerated) && requiredLabels.TrueForAll(labels => pool.Labels.Intersect(labels).Any())
+            );
+        return [.. eligiblePools.Select(pool => pool.WorkloadId).Distinct().DefaultIfEmpty(cluster)];
 
         bool IsTolerated(Taint taint) =>
-            pod.Tolerations.Any(own =>
-                taint == new Taint(own.Key ?? taint.Key, own.Value ?? taint.Value, own.Effect ?? taint.Effect)
+            pod.Tolerations.Any(toleration =>
+                taint
+                == new Taint(toleration.Key ?? taint.Key, toleration.Value ?? taint.Value, toleration.Effect ?? taint.Effect)
             );
     }
 }

@@ -15,15 +15,15 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         EffectiveConfiguration configuration
     )
     {
-        var read = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        var consumedKeys = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var integrations = new IntegrationSettings(configuration);
         var program = integrations.WithoutDisabledChecks(
-            ConfiguredPrograms.Decide(deployed.Project, closure, configuration),
+            ConfiguredPrograms.ApplyConfiguration(deployed.Project, closure, configuration),
             closure.SelectMany(p => p.Dependencies)
         );
         graph.SetProgram(component.Id, program);
         graph.Programs.Add(ConfiguredPrograms.IncludeDependencies(program, closure, configuration));
-        var needs = new EntryNeeds(program);
+        var needs = new EntryDependencyResolver(program);
         foreach (var project in closure)
         {
             var linked = new List<LinkedDependency>();
@@ -34,15 +34,15 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                     .Select(integrations.Apply)
             )
             {
-                var dependency = needed with { Address = configuration.Choose(needed.Address) };
-                var setting = configuration.SettingOf(dependency.Address);
-                if (DaprEdges.IsCall(dependency))
+                var dependency = needed with { Address = configuration.SelectConfiguredAddress(needed.Address) };
+                var setting = configuration.FindAddressSetting(dependency.Address);
+                if (DaprEdges.IsDaprCall(dependency))
                 {
-                    read.UnionWith(setting is null ? [] : [setting.Key]);
-                    ThroughDapr(component, scope)
+                    consumedKeys.UnionWith(setting is null ? [] : [setting.Key]);
+                    CreateDaprEdges(component, scope)
                         .AddCall(
                             dependency,
-                            setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.Plain
+                            setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.NonSecretValue
                         );
                     continue;
                 }
@@ -50,7 +50,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 linked.Add(
                     new LinkedDependency(
                         dependency,
-                        Link(component, scope, deployed.Evidence, dependency, setting, configuration, read)
+                        Link(component, scope, deployed.Evidence, dependency, setting, configuration, consumedKeys)
                     )
                     {
                         Setting = setting,
@@ -59,19 +59,19 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             }
 
             foreach (
-                var edge in AlternativeEdges
-                    .Join([.. linked.Select(HostLists.InTurnWithoutRetry)])
-                    .Concat(linked.SelectMany(HostLists.HostsNotPassedOver))
+                var edge in FallbackEdgeMerger
+                    .MergeFallbacks([.. linked.Select(HostListFailover.RequireAllHostsIfRoundRobinWithoutRetry)])
+                    .Concat(linked.SelectMany(HostListFailover.GetEdgesToHostsWithoutFailover))
             )
             {
                 graph.AddDependency(edge);
             }
         }
 
-        return read;
+        return consumedKeys;
     }
 
-    public DaprEdges ThroughDapr(Component component, string scope) =>
+    public DaprEdges CreateDaprEdges(Component component, string scope) =>
         new(graph, component.Id, (call, address) =>
             Link(component, scope, [], call, address, new([], new() { Name = component.Name, Environment = [address] }, null), [])
         );
@@ -84,66 +84,72 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         CodeDependency dependency,
         Setting? setting,
         EffectiveConfiguration configuration,
-        HashSet<string> read
+        HashSet<string> consumedKeys
     )
     {
-        var code = dependency.Evidence.Length > 0 ? dependency.Evidence[..1] : dependency.Address.Evidence;
+        var codeEvidence = dependency.Evidence.Length > 0 ? dependency.Evidence[..1] : dependency.Address.Evidence;
         var address = dependency.Address;
         var endpoints = address.Endpoints;
-        var chain = code;
+        var chain = codeEvidence;
         var phase = dependency.Phase;
         if (address.Key is not null)
         {
             if (setting is not null)
             {
-                read.Add(setting.Key);
-                read.Add(ConfigurationKey.Normalize(setting.Key));
-                if (dependency.Technology == Technology.Redis && setting.Options.Contains("abortConnect=false"))
+                consumedKeys.Add(setting.Key);
+                consumedKeys.Add(ConfigurationKey.Normalize(setting.Key));
+                if (dependency.Technology == TechnologyIds.Redis && setting.Options.Contains("abortConnect=false"))
                 {
-                    phase &= ~Phase.Startup; // Connect succeeds without a connection, so startup does not require the server.
+                    phase &= ~UsagePhases.Startup; // Connect succeeds without a connection, so startup does not require the server.
                 }
 
-                endpoints = EndpointsOf(setting, configuration, read);
+                endpoints = GetEndpoints(setting, configuration, consumedKeys);
                 chain = chain.AddRange(
-                    setting.Evidence.Select(e => e with { Layer = EvidenceLayer.Config, How = Weaker(e.How, Certainty.Resolved) })
+                    setting.Evidence.Select(e =>
+                        e with
+                        {
+                            Layer = EvidenceLayer.Config,
+                            How = GetLowerCertainty(e.How, EvidenceCertainty.Resolved),
+                        }
+                    )
                 );
             }
         }
         else if (address.Origin == AddressOrigin.ServiceDiscovery && !endpoints.IsEmpty)
         {
             var entries = configuration
-                .Below("services:" + HostText.WithoutEndpointName(endpoints[0].Host))
+                .GetChildSettings("services:" + HostPortParser.RemoveEndpointName(endpoints[0].Host))
                 .Where(s => s.Endpoints.Length > 0)
                 .ToArray();
             if (entries.Length > 0)
             {
-                read.UnionWith(entries.Select(e => e.Key));
+                consumedKeys.UnionWith(entries.Select(e => e.Key));
                 endpoints = [.. entries.SelectMany(e => e.Endpoints).Distinct()];
                 chain = chain.AddRange(entries.SelectMany(e => e.Evidence).Select(e => e with { Layer = EvidenceLayer.Config }));
             }
         }
 
         if (
-            IsLeftToDeployment(endpoints, address, setting, configuration)
-            && CloudEdges.StoreOf(graph, component, dependency) is { } store
+            IsAddressSuppliedByDeployment(endpoints, address, setting, configuration)
+            && CloudEdges.InferClientStore(graph, component, dependency) is { } store
         )
         {
             (endpoints, scope) = (
                 [new(graph.Declaration.Names.First(n => n.Scope == store.Scope && n.WorkloadIds.Contains(store.Id)).Name)],
                 store.Scope
             );
-            chain = code.Add(
+            chain = codeEvidence.Add(
                 store.At with
                 {
                     Text = $"'{store.Name}' is assumed to be its {store.Technology}",
-                    How = Certainty.Inferred,
+                    How = EvidenceCertainty.Inferred,
                 }
             );
         }
 
         if (endpoints.IsEmpty)
         {
-            Miss(component, dependency, setting, chain);
+            ReportUnresolvedAddress(component, dependency, setting, chain);
             return null;
         }
 
@@ -152,14 +158,14 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             return null;
         }
 
-        var named = chain.Length - 1;
+        var hostEvidenceIndex = chain.Length - 1;
         chain = chain.AddRange(deployment);
-        var caller = new Caller(
+        var caller = new AddressCaller(
             component.Id,
             scope,
             dependency.Technology,
             IsSoft(dependency),
-            dependency.IsDirect || setting?.Options.Contains(ConnectionOptions.Direct) == true
+            dependency.IsDirect || setting?.Options.Contains(FailoverOptionParser.DirectConnection) == true
         )
         {
             Client = dependency,
@@ -169,23 +175,23 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             return null;
         }
 
-        if (linked.IsByName && named >= 0)
+        if (linked.IsMatchedByName && hostEvidenceIndex >= 0)
         {
-            chain = chain.SetItem(named, chain[named] with { How = Certainty.Inferred });
+            chain = chain.SetItem(hostEvidenceIndex, chain[hostEvidenceIndex] with { How = EvidenceCertainty.Inferred });
         }
 
         foreach (var target in linked.Targets)
         {
-            Name(target, dependency);
-            if (address.UnknownReason is { } open && endpoints == address.Endpoints)
+            ClassifyComponentFromClient(target, dependency);
+            if (address.UnknownReason is { } unknownReason && endpoints == address.Endpoints)
             {
                 // The code names the service but not its region.
-                LeaveOpen(target, new Unknown("region", open, code.FirstOrDefault()?.At));
+                AddUnknownToComponent(target, new UnknownFact("region", unknownReason, codeEvidence.FirstOrDefault()?.At));
             }
         }
 
-        var strength = linked.IsSoft ? Strength.Soft : GetStrength(dependency);
-        if (linked.Seed is { } seed && strength == Strength.Hard)
+        var strength = linked.IsSoft ? DependencyStrength.Soft : GetStrength(dependency);
+        if (linked.SeedNodeId is { } seed && strength == DependencyStrength.Hard)
         {
             graph.AddDependency(
                 new Dependency
@@ -193,28 +199,29 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                     From = component.Id,
                     Targets = [seed],
                     Strength = strength,
-                    Phase = Phase.Startup,
+                    Phase = UsagePhases.Startup,
                     Evidence = chain,
                 }
             );
         }
 
-        var basePath = graph.Ends is not null && linked.Targets.Any(OpenEnds.IsHost) ? endpoints[0].Path : null;
+        var basePath =
+            graph.ExternalConnections is not null && linked.Targets.Any(CrossRepositoryNames.IsHostId) ? endpoints[0].Path : null;
         return new Dependency
         {
             From = component.Id,
-            Code = [dependency.Id],
+            CodeDependencyIds = [dependency.Id],
             Targets = linked.Targets,
             Strength = strength,
             Access = dependency.Access,
             Phase = phase,
-            IsOfOwnEndpoints = dependency.IsOfOwnEndpoints,
-            Reaches = linked.Reaches,
+            IsForOwnEndpointsOnly = dependency.IsOfOwnEndpoints,
+            Reaches = linked.ProvidedAccess,
             AddressPath = endpoints[0].Path,
             BasePath = basePath,
-            Client = StoreLimits.LimitsFromSettings(dependency, setting),
+            Client = StoreTimeouts.ResolveCommandTimeout(dependency, setting),
             Evidence = chain,
-            Unknowns = strength == Strength.Unknown ? dependency.Unknowns : [],
+            Unknowns = strength == DependencyStrength.Unknown ? dependency.Unknowns : [],
         };
     }
 
@@ -222,7 +229,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     /// Returns true if the deployment must supply the real address: it is missing, is a local development address, or names only
     /// an AWS service.
     /// </summary>
-    private bool IsLeftToDeployment(
+    private bool IsAddressSuppliedByDeployment(
         ImmutableArray<EndpointAddress> endpoints,
         CodeAddress address,
         Setting? setting,
@@ -230,31 +237,32 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     ) =>
         (setting is null && address.UnknownReason is not null)
         || endpoints.All(e =>
-            SingleHost.IsLocal(e.Host)
+            SingleHostChecks.IsLocalOrPlaceholder(e.Host)
             || (graph.Declaration.IsCloud && !e.Host.Contains('.') && setting is not null && !configuration.IsDeployed(setting))
         );
 
     /// <summary>
     /// Returns the strength of a dependency: hard, unless the code has a fallback or the strength is unresolved.
     /// </summary>
-    public static Strength GetStrength(CodeDependency dependency) =>
+    public static DependencyStrength GetStrength(CodeDependency dependency) =>
         dependency.Strength switch
         {
-            Strength.Soft => Strength.Soft,
-            Strength.Unknown when dependency.Unknowns.Any(u => u.What == Unknown.Strength) => Strength.Unknown,
-            _ => Strength.Hard,
+            DependencyStrength.Soft => DependencyStrength.Soft,
+            DependencyStrength.Unknown when dependency.Unknowns.Any(u => u.What == UnknownFact.StrengthSubject) =>
+                DependencyStrength.Unknown,
+            _ => DependencyStrength.Hard,
         };
 
     /// <summary>
     /// Returns the endpoints in a setting. Treats a single word as a host, and expands a list to all its entries.
     /// </summary>
-    private static ImmutableArray<EndpointAddress> EndpointsOf(
+    private static ImmutableArray<EndpointAddress> GetEndpoints(
         Setting setting,
         EffectiveConfiguration configuration,
-        HashSet<string> read
+        HashSet<string> consumedKeys
     )
     {
-        if (setting is { Endpoints.IsEmpty: true, Plain: { } url } && url.Contains("://", StringComparison.Ordinal))
+        if (setting is { Endpoints.IsEmpty: true, NonSecretValue: { } url } && url.Contains("://", StringComparison.Ordinal))
         {
             // The key (such as an issuer or audience) does not suggest an address, but the code uses the value as one.
             return SettingFactory.Create("Url", url, []).Endpoints;
@@ -263,8 +271,8 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         if (setting.Endpoints.IsEmpty)
         {
             return
-                setting.Plain is { Length: > 0 } word
-                && HostClassifier.Classify(word, HostContext.Empty).Class != HostClass.None
+                setting.NonSecretValue is { Length: > 0 } word
+                && HostClassifier.Classify(word, HostClassifierOptions.Empty).Class != HostClass.None
                 && !word.Contains(' ', StringComparison.Ordinal)
                 ? [new EndpointAddress(word.ToLowerInvariant())]
                 : [];
@@ -276,41 +284,49 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             return setting.Endpoints;
         }
 
-        var others = configuration.Below(key[..^2]).ToArray();
-        read.UnionWith(others.Select(o => o.Key));
+        var others = configuration.GetChildSettings(key[..^2]).ToArray();
+        consumedKeys.UnionWith(others.Select(o => o.Key));
         return [.. others.SelectMany(o => o.Endpoints).Distinct()];
     }
 
     /// <summary>Sets the kind and technology of an unclassified component from the client library that calls it.</summary>
-    private void Name(string id, CodeDependency client)
+    private void ClassifyComponentFromClient(string id, CodeDependency client)
     {
         var server = client.CustomServer is { } custom
             ? (custom.Kind, custom.Product)
-            : ComponentKinds.OfClient(client.Technology);
-        if (graph.Find(id) is { Kind: ComponentKind.Workload, Technology: null } component && server is var (kind, product))
+            : ComponentClassifier.ClassifyByClientLibrary(client.Technology);
+        if (
+            graph.FindComponent(id) is { Kind: ComponentKind.Workload, Technology: null } component
+            && server is var (kind, product)
+        )
         {
-            graph.Replace(ComponentFactory.As(component, kind, product));
+            graph.ReplaceComponent(ComponentFactory.WithKind(component, kind, product));
         }
     }
 
-    private void LeaveOpen(string id, Unknown unknown)
+    private void AddUnknownToComponent(string id, UnknownFact unknown)
     {
-        if (graph.Find(id) is { } component && !component.Unknowns.Any(u => u.What == unknown.What))
+        if (graph.FindComponent(id) is { } component && !component.Unknowns.Any(u => u.What == unknown.What))
         {
-            graph.Replace(component with { Unknowns = component.Unknowns.Add(unknown) });
+            graph.ReplaceComponent(component with { Unknowns = component.Unknowns.Add(unknown) });
         }
     }
 
-    private void Miss(Component component, CodeDependency dependency, Setting? setting, ImmutableArray<Evidence> chain)
+    private void ReportUnresolvedAddress(
+        Component component,
+        CodeDependency dependency,
+        Setting? setting,
+        ImmutableArray<Evidence> chain
+    )
     {
         var address = dependency.Address;
         var reason = DescribeUnresolvedAddress(address, setting);
         graph.CountEndpoint(resolved: false);
         graph.AddUnlinkedClient(new(component.Id, dependency.Name, dependency.Technology), dependency);
-        graph.AddUnlinked(
+        graph.AddUnlinkedEndpoint(
             new UnlinkedEndpoint(dependency.Name, reason, component.Id, [], chain)
             {
-                Kind = ComponentKinds.Meant(dependency.Technology),
+                Kind = ComponentClassifier.GetExpectedKind(dependency.Technology),
                 Technology = dependency.Technology,
                 Key = address.Key,
                 IsSoft = IsSoft(dependency),
@@ -334,7 +350,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     /// Returns true if no request requires the dependency: it has a fallback, is one, or is used only at startup.
     /// </summary>
     private static bool IsSoft(CodeDependency dependency) =>
-        dependency.Strength == Strength.Soft || !dependency.AlternativeTo.IsEmpty || dependency.Phase is 0 or Phase.Startup;
+        dependency.Strength == DependencyStrength.Soft
+        || !dependency.AlternativeTo.IsEmpty
+        || dependency.Phase is 0 or UsagePhases.Startup;
 
-    private static Certainty Weaker(Certainty a, Certainty b) => a > b ? a : b;
+    private static EvidenceCertainty GetLowerCertainty(EvidenceCertainty a, EvidenceCertainty b) => a > b ? a : b;
 }

@@ -6,23 +6,25 @@ namespace Spof.Linking;
 /// </summary>
 /// <param name="graph">The graph of the deployment target.</param>
 /// <param name="from">The id of the program's component.</param>
-/// <param name="link">Resolves an address to an edge, or returns null if it is unresolved.</param>
-internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDependency, Setting, Dependency?> link)
+/// <param name="linkAddress">Resolves an address to an edge, or returns null if it is unresolved.</param>
+internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDependency, Setting, Dependency?> linkAddress)
 {
     /// <summary>Dapr's default policy between sidecars: three retries and no timeout (runtime 1.18).</summary>
-    private static readonly Resilience BuiltIn = new() { HasRetry = true, HasCircuitBreaker = false };
+    private static readonly Resilience DefaultSidecarResilience = new() { HasRetry = true, HasCircuitBreaker = false };
 
-    private static readonly Remedy OutOfScope = new(
+    private static readonly Remedy LimitComponentScopesRemedy = new(
         "Remove the Dapr component from startup: limit its 'scopes' to the apps that use it, or set 'ignoreErrors'.",
         "With 'ignoreErrors', the sidecar starts without the component."
     );
 
-    private readonly WorkloadDeclaration? _own = graph.DaprApps.FirstOrDefault(app => graph.Find(app.Id)!.Id == from);
+    private readonly WorkloadDeclaration? _workload = graph.DaprApps.FirstOrDefault(app =>
+        graph.FindComponent(app.Id)!.Id == from
+    );
 
-    private ImmutableArray<DaprComponent> Components => _own?.Dapr!.Components ?? [];
+    private ImmutableArray<DaprComponent> Components => _workload?.Dapr!.Components ?? [];
 
-    public static bool IsCall(CodeDependency dependency) =>
-        dependency.Technology.StartsWith(Technology.Dapr, StringComparison.Ordinal);
+    public static bool IsDaprCall(CodeDependency dependency) =>
+        dependency.Technology.StartsWith(TechnologyIds.DaprPrefix, StringComparison.Ordinal);
 
     /// <summary>
     /// Returns a copy of the program in which routes targeted by subscriptions or input bindings are consumers.
@@ -32,7 +34,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         var bindings = (sidecar?.Components ?? [])
             .Where(c =>
                 c.Type.Split('.') is ["bindings", not ("http" or "smtp"), ..]
-                && !program.Dependencies.Any(d => IsCall(d) && d.Name == c.Name)
+                && !program.Dependencies.Any(d => IsDaprCall(d) && d.Name == c.Name)
             )
             .Select(c => new DaprSubscription(c.Name, null, c.Name, c.At));
         foreach (var subscription in bindings.Concat(sidecar?.Subscriptions ?? []))
@@ -40,12 +42,13 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
             var path = "/" + subscription.Path.Trim('/');
             if (
                 program.Entries.FirstOrDefault(e =>
-                    e.Name.Split(' ', 2) is ["POST" or "ANY", var own] && own.Equals(path, StringComparison.OrdinalIgnoreCase)
+                    e.Name.Split(' ', 2) is ["POST" or "ANY", var routePath]
+                    && routePath.Equals(path, StringComparison.OrdinalIgnoreCase)
                 ) is
                 { } route
             )
             {
-                var source = Call($"{program.Id}/subscription {path}", subscription.Component, subscription.At);
+                var source = CreateDaprDependency($"{program.Id}/subscription {path}", subscription.Component, subscription.At);
                 program = program with
                 {
                     Dependencies = program.Dependencies.Add(source),
@@ -58,7 +61,9 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                         {
                             Kind = EntryKind.Consumer,
                             Name = "consume " + path,
-                            Needs = route.Needs.Add(new(source.Id, NeedLevel.Hard, Access.Both, null, source.Evidence)),
+                            Needs = route.Needs.Add(
+                                new(source.Id, DependencyImpact.Hard, AccessModes.Both, null, source.Evidence)
+                            ),
                         }
                     ),
                 };
@@ -73,38 +78,47 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     /// <param name="name">The name of the component, app or actor type, or null if it is unknown.</param>
     public void AddCall(CodeDependency call, string? name)
     {
-        AddNeed(call, _own?.Dapr!.WorkloadId);
+        AddEdgeToTarget(call, _workload?.Dapr!.WorkloadId);
         switch (call.Technology)
         {
-            case Technology.DaprApp when name is not null && !Components.Any(c => c.Name == name && c.Type == ""):
-                AddApp(call with { Resilience = PolicyOf("apps", name) ?? BuiltIn }, name);
+            case TechnologyIds.DaprApp when name is not null && !Components.Any(c => c.Name == name && c.Type == ""):
+                AddAppInvocation(call with { Resilience = FindResiliencePolicy("apps", name) ?? DefaultSidecarResilience }, name);
                 break;
-            case Technology.DaprActor:
-                AddActor(call with { Resilience = PolicyOf("actors", name) ?? BuiltIn }, name);
+            case TechnologyIds.DaprActor:
+                AddActorEdges(call with { Resilience = FindResiliencePolicy("actors", name) ?? DefaultSidecarResilience }, name);
                 break;
-            case Technology.DaprActorState or Technology.DaprWorkflow:
-                AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "stores actor state");
-                AddControlPlane(
+            case TechnologyIds.DaprActorState or TechnologyIds.DaprWorkflow:
+                AddDaprComponentEdge(call, Components.FirstOrDefault(c => c.IsActorStateStore), "stores actor state");
+                AddControlPlaneEdges(
                     call,
-                    call.Technology == Technology.DaprWorkflow
+                    call.Technology == TechnologyIds.DaprWorkflow
                         ? [DaprSidecar.Placement, DaprSidecar.Scheduler]
                         : [DaprSidecar.Placement]
                 );
                 break;
-            case Technology.DaprScheduler:
-                AddControlPlane(call, DaprSidecar.Scheduler);
+            case TechnologyIds.DaprScheduler:
+                AddControlPlaneEdges(call, DaprSidecar.Scheduler);
                 break;
-            case var block when name is null:
-                var only = Components.Where(c => (Technology.Dapr + c.Type).StartsWith(block, StringComparison.Ordinal)).ToList()
+            case var buildingBlock when name is null:
+                var only = Components
+                    .Where(c => (TechnologyIds.DaprPrefix + c.Type).StartsWith(buildingBlock, StringComparison.Ordinal))
+                    .ToList()
                     is [var one]
                     ? one
                     : null;
-                AddComponent(call with { Evidence = [call.Evidence[0] with { How = Certainty.Inferred }] }, only, null);
+                AddDaprComponentEdge(
+                    call with
+                    {
+                        Evidence = [call.Evidence[0] with { How = EvidenceCertainty.Inferred }],
+                    },
+                    only,
+                    null
+                );
                 break;
-            case Technology.Dapr + "secretstores" when name == "kubernetes":
+            case TechnologyIds.DaprPrefix + "secretstores" when name == "kubernetes":
                 break;
             default:
-                AddComponent(call, Components.FirstOrDefault(c => c.Name == name), $"is named '{name}'");
+                AddDaprComponentEdge(call, Components.FirstOrDefault(c => c.Name == name), $"is named '{name}'");
                 break;
         }
     }
@@ -113,125 +127,130 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     /// Adds the sidecar's dependencies. A sidecar cannot start without the components that it connects to, even unused ones. If
     /// the program's code was not read, only the component scopes indicate which ones it uses.
     /// </summary>
-    public void AddSidecar(bool isCodeRead)
+    public void AddSidecarEdges(bool isCodeRead)
     {
-        var sidecar = _own!.Dapr!;
+        var sidecar = _workload!.Dapr!;
         foreach (
             var component in Components.Where(c =>
-                !isCodeRead || c is { IsNeededAtStart: true, Address.Endpoints.IsEmpty: false }
+                !isCodeRead || c is { IsRequiredAtStartup: true, Address.Endpoints.IsEmpty: false }
             )
         )
         {
-            var loaded = Call(
+            var loaded = CreateDaprDependency(
                 from,
                 component.Name,
                 sidecar.At with
                 {
-                    How = isCodeRead ? Certainty.Resolved : Certainty.Inferred,
+                    How = isCodeRead ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred,
                 }
             );
-            var doubt = new Unknown(
-                Unknown.Strength,
-                $"the code of '{_own.Name}' was not read, so it is unknown whether it uses the component '{component.Name}'",
+            var unknown = new UnknownFact(
+                UnknownFact.StrengthSubject,
+                $"the code of '{_workload.Name}' was not read, so it is unknown whether it uses the component '{component.Name}'",
                 component.At.At
             );
             if (isCodeRead)
             {
-                loaded = loaded with { Phase = Phase.Startup };
+                loaded = loaded with { Phase = UsagePhases.Startup };
             }
             else if (!component.IsScoped)
             {
-                loaded = loaded with { Strength = Strength.Unknown, Unknowns = [doubt] };
+                loaded = loaded with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] };
             }
 
-            AddComponent(loaded, component, null);
+            AddDaprComponentEdge(loaded, component, null);
         }
 
-        var start = Call(from, sidecar.AppId, sidecar.At) with { Phase = Phase.Startup };
-        AddNeed(start with { Phase = Phase.Request }, isCodeRead ? null : sidecar.WorkloadId);
-        AddNeed(start, PartOfControlPlane(DaprSidecar.Sentry));
-        AddNeed(start, PartOfControlPlane(DaprSidecar.Operator));
+        var start = CreateDaprDependency(from, sidecar.AppId, sidecar.At) with { Phase = UsagePhases.Startup };
+        AddEdgeToTarget(start with { Phase = UsagePhases.Request }, isCodeRead ? null : sidecar.WorkloadId);
+        AddEdgeToTarget(start, FindControlPlaneComponentId(DaprSidecar.Sentry));
+        AddEdgeToTarget(start, FindControlPlaneComponentId(DaprSidecar.Operator));
     }
 
-    private static CodeDependency Call(string id, string name, Evidence at) =>
+    private static CodeDependency CreateDaprDependency(string id, string name, Evidence at) =>
         new()
         {
             Id = id,
-            Technology = Technology.Dapr,
+            Technology = TechnologyIds.DaprPrefix,
             Name = name,
-            Strength = Strength.Hard,
+            Strength = DependencyStrength.Hard,
             Address = new() { Endpoints = [new(name)] },
             Evidence = [at],
         };
 
-    private Resilience? PolicyOf(string kind, string? name) =>
-        _own?.Dapr!.Policies is { } policies
+    private Resilience? FindResiliencePolicy(string kind, string? name) =>
+        _workload?.Dapr!.Policies is { } policies
             ? policies.GetValueOrDefault($"{kind}/{name}") ?? policies.GetValueOrDefault(kind + "/")
             : null;
 
-    private string? PartOfControlPlane(string technology) => graph.Components.FirstOrDefault(c => c.Technology == technology)?.Id;
+    private string? FindControlPlaneComponentId(string technology) =>
+        graph.Components.FirstOrDefault(c => c.Technology == technology)?.Id;
 
-    private void AddApp(CodeDependency call, string name)
+    private void AddAppInvocation(CodeDependency call, string name)
     {
-        if (graph.DaprAppsCalled(name, _own?.Scope) is [_, ..] apps)
+        if (graph.FindDaprApps(name, _workload?.Scope) is [_, ..] apps)
         {
-            AddApps(call, apps);
+            AddEdgesToApps(call, apps);
         }
         else
         {
             var host = SettingFactory.Create("Url", name.Contains("://", StringComparison.Ordinal) ? name : "http://" + name, []);
-            AddAddress(
+            AddEdgeToAddress(
                 call with
                 {
-                    Technology = Technology.Http,
+                    Technology = TechnologyIds.Http,
                 },
-                graph.DaprApps.Count == 0 || graph.Ends is not null || name.Contains(':')
+                graph.DaprApps.Count == 0 || graph.ExternalConnections is not null || name.Contains(':')
                     ? host
-                    : SettingFactory.Missing(name, $"no program of this target has the app id '{name}'", [])
+                    : SettingFactory.CreateUnknown(name, $"no program of this target has the app id '{name}'", [])
             );
         }
     }
 
-    private void AddApps(CodeDependency call, List<WorkloadDeclaration> apps)
+    private void AddEdgesToApps(CodeDependency call, List<WorkloadDeclaration> apps)
     {
         graph.CountEndpoint(resolved: true);
         graph.AddDependency(
-            Need(call, [.. apps.Select(app => app.Id)]) with
+            CreateEdge(call, [.. apps.Select(app => app.Id)]) with
             {
                 Client = call.Resilience,
-                Evidence = [call.Evidence[0], apps[0].Dapr!.At with { How = Certainty.Resolved }],
+                Evidence = [call.Evidence[0], apps[0].Dapr!.At with { How = EvidenceCertainty.Resolved }],
             }
         );
-        AddNeed(call, apps is [var only] ? only.Dapr!.WorkloadId : null);
+        AddEdgeToTarget(call, apps is [var only] ? only.Dapr!.WorkloadId : null);
     }
 
     /// <summary>
     /// Adds the edges for an actor call. An actor runs in the app that registers its type, so a remote actor's own dependencies
     /// are reached through that app.
     /// </summary>
-    private void AddActor(CodeDependency call, string? type)
+    private void AddActorEdges(CodeDependency call, string? type)
     {
         var hosts = graph
             .DaprApps.Where(app =>
                 graph
-                    .ProgramOf(graph.Find(app.Id)!)
+                    .GetProgram(graph.FindComponent(app.Id)!)
                     ?.Entries.Any(e => e.Name.EndsWith("/actors/" + type, StringComparison.Ordinal)) == true
             )
             .ToList();
-        AddControlPlane(call, DaprSidecar.Placement);
-        if (hosts.Contains(_own!))
+        AddControlPlaneEdges(call, DaprSidecar.Placement);
+        if (hosts.Contains(_workload!))
         {
-            AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "stores actor state");
+            AddDaprComponentEdge(call, Components.FirstOrDefault(c => c.IsActorStateStore), "stores actor state");
         }
         else if (hosts.Count > 0)
         {
-            AddApps(call, hosts);
+            AddEdgesToApps(call, hosts);
         }
         else
         {
-            AddAddress(
+            AddEdgeToAddress(
                 call,
-                SettingFactory.Missing(call.Name, "no registration of this actor type was found in a program with a sidecar", [])
+                SettingFactory.CreateUnknown(
+                    call.Name,
+                    "no registration of this actor type was found in a program with a sidecar",
+                    []
+                )
             );
         }
     }
@@ -239,61 +258,61 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     /// <summary>
     /// Adds edges to control plane services. One that no file installs is added with an unknown instance count.
     /// </summary>
-    private void AddControlPlane(CodeDependency call, params string[] parts)
+    private void AddControlPlaneEdges(CodeDependency call, params string[] technologies)
     {
-        foreach (var technology in _own is { Dapr.IsManaged: false } ? parts : [])
+        foreach (var technology in _workload is { Dapr.IsManaged: false } ? technologies : [])
         {
-            if (PartOfControlPlane(technology) is null)
+            if (FindControlPlaneComponentId(technology) is null)
             {
                 var name = technology.ToLowerInvariant().Replace(' ', '-');
                 graph.AddComponent(
-                    ComponentFactory.External(
+                    ComponentFactory.CreateExternalHost(
                         new(name),
                         ComponentKind.Coordination,
                         technology,
                         "no scanned file installs the Dapr control plane",
-                        _own!.Dapr!.At
+                        _workload!.Dapr!.At
                     )
                 );
             }
 
-            AddNeed(call, PartOfControlPlane(technology));
+            AddEdgeToTarget(call, FindControlPlaneComponentId(technology));
         }
     }
 
-    private void AddComponent(CodeDependency call, DaprComponent? component, string? wanted)
+    private void AddDaprComponentEdge(CodeDependency call, DaprComponent? component, string? searchCriterion)
     {
         if (component is null)
         {
-            var reason = (_own, wanted) switch
+            var reason = (_workload, searchCriterion) switch
             {
                 (null, _) => "no scanned file adds a Dapr sidecar to the program",
                 (_, null) => "the code does not show which component or app it calls",
-                _ => $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}",
+                _ => $"no component in the scope of '{_workload.Dapr!.AppId}' {searchCriterion}",
             };
-            AddAddress(call, SettingFactory.Missing(call.Name, reason, []));
+            AddEdgeToAddress(call, SettingFactory.CreateUnknown(call.Name, reason, []));
         }
         else if (component.Address is { } address)
         {
-            AddAddress(
+            AddEdgeToAddress(
                 call with
                 {
                     Technology = component.Technology,
-                    Resilience = PolicyOf("components", component.Name) ?? new(),
+                    Resilience = FindResiliencePolicy("components", component.Name) ?? new(),
                 },
                 address
             );
         }
         else if (
             component.Type.Split('.') is [_, "in-memory" or "sqlite"]
-            && call.Strength == Strength.Hard
-            && graph.Find(from) is { } program
+            && call.Strength == DependencyStrength.Hard
+            && graph.FindComponent(from) is { } program
             && !program.Checks.Any(c => c.At == component.At)
         )
         {
             var problem =
                 $"uses the component '{component.Name}', which stores its data in one sidecar. The data is not shared and is lost with the instance";
-            graph.Replace(
+            graph.ReplaceComponent(
                 program with
                 {
                     Checks = program.Checks.Add(
@@ -308,32 +327,38 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     }
 
     /// <summary>Adds an edge to an address. The sidecar is the client, so .NET driver defaults do not apply.</summary>
-    private void AddAddress(CodeDependency call, Setting address)
+    private void AddEdgeToAddress(CodeDependency call, Setting address)
     {
-        if (link(call with { Address = new() { Key = call.Name } }, address) is { } edge)
+        if (linkAddress(call with { Address = new() { Key = call.Name } }, address) is { } edge)
         {
-            graph.AddDependency(edge with { Client = call.Resilience, StartFix = call.Id == from ? OutOfScope : null });
+            graph.AddDependency(
+                edge with
+                {
+                    Client = call.Resilience,
+                    StartFix = call.Id == from ? LimitComponentScopesRemedy : null,
+                }
+            );
         }
     }
 
-    private void AddNeed(CodeDependency call, string? target)
+    private void AddEdgeToTarget(CodeDependency call, string? target)
     {
         if (target is not null)
         {
-            graph.AddDependency(Need(call, [target]));
+            graph.AddDependency(CreateEdge(call, [target]));
         }
     }
 
-    private Dependency Need(CodeDependency call, string[] targets) =>
+    private Dependency CreateEdge(CodeDependency call, string[] targets) =>
         new()
         {
             From = from,
-            Code = [call.Id],
-            Targets = [.. targets.Select(id => graph.Find(id)!.Id)],
+            CodeDependencyIds = [call.Id],
+            Targets = [.. targets.Select(id => graph.FindComponent(id)!.Id)],
             Strength = call.Strength,
             Phase = call.Phase,
             Evidence = call.Evidence[..1],
             Unknowns = call.Unknowns,
-            StartFix = call.Id == from ? graph.Find(targets[0])!.InstanceFix : null,
+            StartFix = call.Id == from ? graph.FindComponent(targets[0])!.InstanceFix : null,
         };
 }

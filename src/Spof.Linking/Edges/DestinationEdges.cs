@@ -16,57 +16,73 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
     );
 
     /// <summary>Adds an edge from each broker client to each under-replicated destination that it uses.</summary>
-    /// <param name="singleCopies">The findings about destinations that code creates with one replica, by component id.</param>
-    public void AddDestinationEdges(ILookup<string, CodeFinding> singleCopies)
+    /// <param name="singleReplicaFindings">The findings about destinations that code creates with one replica, by component id.</param>
+    public void AddDestinationEdges(ILookup<string, CodeFinding> singleReplicaFindings)
     {
         var clients = graph
-            .Dependencies.Where(d => !d.Code.IsEmpty && d.Phase != Phase.Startup)
-            .ToLookup(d => ClusterOf(d.Targets[0]), StringComparer.Ordinal);
+            .Dependencies.Where(d => !d.CodeDependencyIds.IsEmpty && d.Phase != UsagePhases.Startup)
+            .ToLookup(d => GetClusterId(d.Targets[0]), StringComparer.Ordinal);
         var clusters = graph
             .Declaration.Workloads.Where(w => w.Replication is { } r && (r.Members.Length > 1 || w.Instances.Min > 1))
-            .DistinctBy(w => ClusterOf(w.Id));
-        foreach (var workload in clusters.Where(w => graph.Find(w.Id)?.Kind == ComponentKind.Broker))
+            .DistinctBy(w => GetClusterId(w.Id));
+        foreach (var workload in clusters.Where(w => graph.FindComponent(w.Id)?.Kind == ComponentKind.Broker))
         {
-            var broker = graph.Find(ClusterOf(workload.Id))!;
-            var made = clients[broker.Id]
-                .SelectMany(e => singleCopies[e.From])
-                .Where(f => Server.Named(f.Properties["server"])?.Product == broker.Technology)
+            var broker = graph.FindComponent(GetClusterId(workload.Id))!;
+            var creationFindings = clients[broker.Id]
+                .SelectMany(e => singleReplicaFindings[e.From])
+                .Where(f => Server.FindByName(f.Properties["server"])?.Product == broker.Technology)
                 .ToArray();
-            if (broker.Technology == Server.RabbitMq.Product && made.Length == 0 && workload.Replication!.Destinations.IsEmpty)
+            if (
+                broker.Technology == Server.RabbitMq.Product
+                && creationFindings.Length == 0
+                && workload.Replication!.Destinations.IsEmpty
+            )
             {
-                DoubtQueues(broker, [.. clients[broker.Id].Where(e => e.Strength != Strength.Soft)]);
+                AddAssumedClassicQueueEdges(broker, [.. clients[broker.Id].Where(e => e.Strength != DependencyStrength.Soft)]);
             }
 
             if (broker.Technology == Server.RabbitMq.Product)
             {
-                var named = clients[broker.Id].SelectMany(e => UsedBy(e.From, singleCopies[e.From], broker).Keys).ToHashSet();
-                DoubtUsers(
+                var named = clients[broker.Id]
+                    .SelectMany(e => GetUsedDestinations(e.From, singleReplicaFindings[e.From], broker).Keys)
+                    .ToHashSet();
+                AddUnreferencedQueueEdges(
                     broker,
-                    workload.Replication!.Destinations.Where(d => d is { Name: { } name, Copies: 1 } && !named.Contains(name)),
+                    workload.Replication!.Destinations.Where(d =>
+                        d is { Name: { } name, ReplicationFactor: 1 } && !named.Contains(name)
+                    ),
                     clients[broker.Id]
                 );
             }
 
             // Code that creates its own destinations overrides the broker's default replica count.
             var isDecidedInCode = clients[broker.Id]
-                .Any(e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true });
-            var stated = workload.Replication!.Destinations.RemoveAll(d => isDecidedInCode && d is { Name: null, Copies: 1 });
+                .Any(e => graph.GetProgram(graph.FindComponent(e.From)!) is { AsksForQuorumQueues: true });
+            var declaredDestinations = workload.Replication!.Destinations.RemoveAll(d =>
+                isDecidedInCode && d is { Name: null, ReplicationFactor: 1 }
+            );
             foreach (var edge in clients[broker.Id])
             {
-                var used = UsedBy(edge.From, singleCopies[edge.From], broker);
+                var used = GetUsedDestinations(edge.From, singleReplicaFindings[edge.From], broker);
                 foreach (var (name, isSent) in used)
                 {
                     if (
-                        TooFewCopies(broker, name, isSent, stated, Array.Find(made, f => f.Properties["destination"] == name))
+                        FindUnderReplicatedDestination(
+                            broker,
+                            name,
+                            isSent,
+                            declaredDestinations,
+                            Array.Find(creationFindings, f => f.Properties["destination"] == name)
+                        )
                         is var (copies, weakness)
                     )
                     {
                         // The analysis does not track which route uses which of several destinations.
-                        var at = used.Count > 1 ? copies.At with { How = Certainty.Inferred } : copies.At;
+                        var at = used.Count > 1 ? copies.At with { How = EvidenceCertainty.Inferred } : copies.At;
                         graph.AddDependency(
                             edge with
                             {
-                                Targets = [ComponentOf(broker, copies with { At = at })],
+                                Targets = [GetOrAddDestinationComponent(broker, copies with { At = at })],
                                 Weakness = weakness,
                             }
                         );
@@ -80,28 +96,36 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
     /// Adds a dependency on a classic queue if no client requests quorum queues. Its strength is unknown, because the queues may
     /// have been created manually, unless a message bus library declares them.
     /// </summary>
-    private void DoubtQueues(Component broker, Dependency[] clients)
+    private void AddAssumedClassicQueueEdges(Component broker, Dependency[] clients)
     {
-        if (Array.Exists(clients, e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true }))
+        if (Array.Exists(clients, e => graph.GetProgram(graph.FindComponent(e.From)!) is { AsksForQuorumQueues: true }))
         {
             return;
         }
 
-        var weakness = ClassicQueue(broker);
-        var doubt = new Unknown(
-            Unknown.Strength,
+        var weakness = CreateClassicQueueWeakness(broker);
+        var unknown = new UnknownFact(
+            UnknownFact.StrengthSubject,
             "neither the code nor the broker's configuration shows the queue type",
             broker.Evidence[0].At
         );
         foreach (var edge in clients)
         {
-            var consumer = graph.ProgramOf(graph.Find(edge.From)!)?.Messages.FirstOrDefault(m => m.IsDeclaredByBus);
-            var need = edge with
+            var consumer = graph.GetProgram(graph.FindComponent(edge.From)!)?.Messages.FirstOrDefault(m => m.IsDeclaredByBus);
+            var queueEdge = edge with
             {
-                Targets = [ComponentOf(broker, new("a queue", 1, null, broker.Evidence[0] with { How = Certainty.Inferred }))],
+                Targets =
+                [
+                    GetOrAddDestinationComponent(
+                        broker,
+                        new("a queue", 1, null, broker.Evidence[0] with { How = EvidenceCertainty.Inferred })
+                    ),
+                ],
                 Weakness = weakness,
             };
-            graph.AddDependency(consumer is null ? need with { Strength = Strength.Unknown, Unknowns = [doubt] } : need);
+            graph.AddDependency(
+                consumer is null ? queueEdge with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] } : queueEdge
+            );
         }
     }
 
@@ -109,33 +133,37 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
     /// Adds edges of unknown strength to declared queues that no code names. They may be used through an exchange or an
     /// unresolved name.
     /// </summary>
-    private void DoubtUsers(Component broker, IEnumerable<DestinationCopies> queues, IEnumerable<Dependency> clients)
+    private void AddUnreferencedQueueEdges(
+        Component broker,
+        IEnumerable<DestinationReplication> queues,
+        IEnumerable<Dependency> clients
+    )
     {
         foreach (
             var (queue, edge) in queues.SelectMany(
-                _ => clients.Where(e => e.Strength != Strength.Soft),
+                _ => clients.Where(e => e.Strength != DependencyStrength.Soft),
                 (queue, edge) => (queue, edge)
             )
         )
         {
-            var doubt = new Unknown(
-                Unknown.Strength,
+            var unknown = new UnknownFact(
+                UnknownFact.StrengthSubject,
                 $"no producer or consumer of the queue '{queue.Name}' was found",
                 queue.At.At
             );
             graph.AddDependency(
                 edge with
                 {
-                    Targets = [ComponentOf(broker, queue)],
-                    Weakness = ClassicQueue(broker),
-                    Strength = Strength.Unknown,
-                    Unknowns = [doubt],
+                    Targets = [GetOrAddDestinationComponent(broker, queue)],
+                    Weakness = CreateClassicQueueWeakness(broker),
+                    Strength = DependencyStrength.Unknown,
+                    Unknowns = [unknown],
                 }
             );
         }
     }
 
-    private static Weakness ClassicQueue(Component broker) =>
+    private static Weakness CreateClassicQueueWeakness(Component broker) =>
         new(
             WeaknessKind.TooFewCopies,
             $"A classic queue is stored on only one node of '{broker.Name}'.",
@@ -145,21 +173,27 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             )
         );
 
-    private string ClusterOf(string id) => clusterByMember.GetValueOrDefault(id, id);
+    private string GetClusterId(string id) => clusterByMember.GetValueOrDefault(id, id);
 
     /// <summary>
     /// Returns the destinations that a program names or creates, each mapped to whether the program sends to it.
     /// </summary>
-    private Dictionary<string, bool> UsedBy(string program, IEnumerable<CodeFinding> made, Component broker)
+    private Dictionary<string, bool> GetUsedDestinations(
+        string program,
+        IEnumerable<CodeFinding> creationFindings,
+        Component broker
+    )
     {
-        var messages = graph.ProgramOf(graph.Find(program)!)?.Messages ?? [];
+        var messages = graph.GetProgram(graph.FindComponent(program)!)?.Messages ?? [];
         var used = messages
             .Where(m => !m.Names.IsEmpty)
             .GroupBy(m => m.Names[0])
             .ToDictionary(g => g.Key, g => g.Any(m => m.IsSent));
         string[] offsets =
-            broker.Technology == Server.Kafka.Product && messages.Any(m => !m.IsSent) ? [DestinationCopies.ConsumerOffsets] : [];
-        foreach (var name in made.Select(f => f.Properties["destination"]).Concat(offsets))
+            broker.Technology == Server.Kafka.Product && messages.Any(m => !m.IsSent)
+                ? [DestinationReplication.ConsumerOffsetsTopic]
+                : [];
+        foreach (var name in creationFindings.Select(f => f.Properties["destination"]).Concat(offsets))
         {
             used.TryAdd(name, false);
         }
@@ -167,49 +201,57 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         return used;
     }
 
-    private static (DestinationCopies Copies, Weakness Weakness)? TooFewCopies(
+    private static (DestinationReplication Copies, Weakness Weakness)? FindUnderReplicatedDestination(
         Component broker,
         string name,
         bool isSent,
-        ImmutableArray<DestinationCopies> stated,
-        CodeFinding? made
+        ImmutableArray<DestinationReplication> declaredDestinations,
+        CodeFinding? creationFinding
     )
     {
-        DestinationCopies[] layers =
+        DestinationReplication[] layers =
         [
-            .. stated.Where(d => d.Name == name),
-            .. stated.Where(d => d.Name is null && name != DestinationCopies.ConsumerOffsets),
+            .. declaredDestinations.Where(d => d.Name == name),
+            .. declaredDestinations.Where(d => d.Name is null && name != DestinationReplication.ConsumerOffsetsTopic),
         ];
-        var copies = Array.Find(layers, d => d.Copies is not null);
+        var copies = Array.Find(layers, d => d.ReplicationFactor is not null);
         var isQueue = broker.Technology == Server.RabbitMq.Product;
 
         // A queue without an explicit type uses the broker's default type.
         if (
-            made is not null
-            && (copies is null || (copies.Name is null && (!isQueue || made.Properties.ContainsKey("queueType"))))
+            creationFinding is not null
+            && (copies is null || (copies.Name is null && (!isQueue || creationFinding.Properties.ContainsKey("queueType"))))
         )
         {
             var reason = $"This {(isQueue ? "classic queue" : "topic or stream")} is stored on only one node of '{broker.Name}'.";
             return (
-                new(name, 1, null, made.Evidence[0] with { How = isQueue ? Certainty.Inferred : Certainty.Declared }),
-                new(WeaknessKind.TooFewCopies, reason, new(made.Fix))
+                new(
+                    name,
+                    1,
+                    null,
+                    creationFinding.Evidence[0] with
+                    {
+                        How = isQueue ? EvidenceCertainty.Inferred : EvidenceCertainty.Declared,
+                    }
+                ),
+                new(WeaknessKind.TooFewCopies, reason, new(creationFinding.Fix))
             );
         }
 
         if (
-            copies is not { Copies: > 0 and { } count }
-            || (count > 1 && !(isSent && Array.Find(layers, d => d.InSync is not null)?.InSync >= count))
+            copies is not { ReplicationFactor: > 0 and { } count }
+            || (count > 1 && !(isSent && Array.Find(layers, d => d.MinInSyncReplicas is not null)?.MinInSyncReplicas >= count))
         )
         {
             return null;
         }
 
         // A topic that no file declares may have been created with settings other than the defaults.
-        var evidence = layers[0].Name is null ? copies.At with { How = Certainty.Inferred } : copies.At;
+        var evidence = layers[0].Name is null ? copies.At with { How = EvidenceCertainty.Inferred } : copies.At;
         var destination = copies with { Name = name, At = evidence };
         if (isQueue)
         {
-            return (destination, ClassicQueue(broker));
+            return (destination, CreateClassicQueueWeakness(broker));
         }
 
         var description =
@@ -219,14 +261,14 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         return (destination, new(WeaknessKind.TooFewCopies, description, TopicFix));
     }
 
-    private string ComponentOf(Component broker, DestinationCopies copies)
+    private string GetOrAddDestinationComponent(Component broker, DestinationReplication copies)
     {
         var id = $"{broker.Id}#{copies.Name}";
-        if (graph.Find(id) is null)
+        if (graph.FindComponent(id) is null)
         {
-            var all = Count.Exactly(copies.Copies!.Value);
+            var all = Count.FromExact(copies.ReplicationFactor!.Value);
             graph.AddComponent(
-                ComponentFactory.PodOf(broker, id, $"{copies.Name} on {broker.Name}") with
+                ComponentFactory.CreatePod(broker, id, $"{copies.Name} on {broker.Name}") with
                 {
                     CanFail = true,
                     Instances = all,

@@ -3,11 +3,16 @@ using Spof.Text;
 namespace Spof.Linking;
 
 /// <summary>Summarizes the analysis of the code that runs in a container.</summary>
-/// <param name="IsThere">False if no project was found for the container, which may run code in another language.</param>
-/// <param name="Understood">The name of the project if all its calls were resolved; otherwise, null.</param>
-/// <param name="Keys">The configuration keys that the code is known to read.</param>
-/// <param name="Called">The ids of the components that the code is known to call.</param>
-internal sealed record ReadCode(bool IsThere, string? Understood, IReadOnlySet<string> Keys, IReadOnlySet<string> Called)
+/// <param name="HasProject">False if no project was found for the container, which may run code in another language.</param>
+/// <param name="FullyAnalyzedProjectName">The name of the project if all its calls were resolved; otherwise, null.</param>
+/// <param name="ConsumedKeys">The configuration keys that the code is known to read.</param>
+/// <param name="CalledComponentIds">The ids of the components that the code is known to call.</param>
+internal sealed record ContainerCodeSummary(
+    bool HasProject,
+    string? FullyAnalyzedProjectName,
+    IReadOnlySet<string> ConsumedKeys,
+    IReadOnlySet<string> CalledComponentIds
+)
 {
     /// <summary>True if the address of every client found in the code is known.</summary>
     public bool HasAllAddresses { get; init; }
@@ -19,20 +24,29 @@ internal sealed record ReadCode(bool IsThere, string? Understood, IReadOnlySet<s
 /// </summary>
 internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, AddressLinker linker)
 {
-    private readonly Dictionary<SourcePosition, int> _takers = TakersOf(graph.Declaration);
+    private readonly Dictionary<SourcePosition, int> _workloadCountByListPosition = CountWorkloadsPerListEntry(graph.Declaration);
 
     /// <summary>Adds an edge for each address in a container's environment variables that its code does not read.</summary>
     /// <param name="component">The component that the container belongs to.</param>
     /// <param name="workload">The declaration of the component.</param>
     /// <param name="container">The container whose variables are linked.</param>
     /// <param name="code">The summary of the container's code.</param>
-    public void AddVariableEdges(Component component, WorkloadDeclaration workload, ContainerDeclaration container, ReadCode code)
+    public void AddVariableEdges(
+        Component component,
+        WorkloadDeclaration workload,
+        ContainerDeclaration container,
+        ContainerCodeSummary code
+    )
     {
         var unread = new List<Dependency>();
         foreach (var variable in container.Environment)
         {
             var key = ConfigurationKey.Normalize(variable.Key);
-            if (code.Keys.Contains(variable.Key) || code.Keys.Contains(key) || ConfigurationKey.IsNeverEndpoint(key))
+            if (
+                code.ConsumedKeys.Contains(variable.Key)
+                || code.ConsumedKeys.Contains(key)
+                || ConfigurationKey.IsNonEndpointKey(key)
+            )
             {
                 continue;
             }
@@ -40,9 +54,9 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             AddVariableEdge(
                 component,
                 workload,
-                WithItsList(variable, workload, container),
+                MergeNumberedVariables(variable, workload, container),
                 code,
-                isObserving: ConfigurationKey.IsTelemetry(key) || HealthProbe.IsKey(key),
+                isMonitoringOnly: ConfigurationKey.IsTelemetry(key) || HealthCheckAddresses.IsHealthCheckKey(key),
                 unread
             );
         }
@@ -50,12 +64,12 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         var isOnlyOne = unread.SelectMany(d => d.Targets).Distinct(StringComparer.Ordinal).Count() == 1;
         foreach (var dependency in unread)
         {
-            graph.AddDependency(isOnlyOne ? dependency with { Strength = Strength.Hard, Unknowns = [] } : dependency);
+            graph.AddDependency(isOnlyOne ? dependency with { Strength = DependencyStrength.Hard, Unknowns = [] } : dependency);
         }
     }
 
     /// <summary>Merges the endpoints of numbered variables into one host list if they all name members of one cluster.</summary>
-    private Setting WithItsList(Setting variable, WorkloadDeclaration workload, ContainerDeclaration container)
+    private Setting MergeNumberedVariables(Setting variable, WorkloadDeclaration workload, ContainerDeclaration container)
     {
         if (
             variable is not { Endpoints.IsEmpty: false, Key: [.. var list, >= '0' and <= '9'] }
@@ -69,7 +83,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         [
             .. container.Environment.Where(v => v.Key.StartsWith(list, StringComparison.Ordinal)).SelectMany(v => v.Endpoints),
         ];
-        return linker.Clustered([.. all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct()]).Length == 1
+        return linker.CollapseToCluster([.. all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct()]).Length == 1
             ? variable with
             {
                 Endpoints = all,
@@ -84,8 +98,8 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         Component component,
         WorkloadDeclaration workload,
         Setting variable,
-        ReadCode code,
-        bool isObserving,
+        ContainerCodeSummary code,
+        bool isMonitoringOnly,
         List<Dependency> unread
     )
     {
@@ -93,8 +107,8 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         if (
             endpoints.IsEmpty
             && IsAddressKey(variable.Key)
-            && variable.Plain is { } word
-            && (hosts.Find(word, workload.Scope) is not null || (ConfigurationKey.SaysHost(variable.Key) && IsHostName(word)))
+            && variable.NonSecretValue is { } word
+            && (hosts.Find(word, workload.Scope) is not null || (ConfigurationKey.IsHostKey(variable.Key) && IsHostName(word)))
         )
         {
             endpoints = [new EndpointAddress(word.ToLowerInvariant())];
@@ -102,13 +116,13 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
 
         if (endpoints.IsEmpty)
         {
-            if (!isObserving && variable.UnknownReason is { } reason && IsAddressKey(variable.Key))
+            if (!isMonitoringOnly && variable.UnknownReason is { } reason && IsAddressKey(variable.Key))
             {
                 graph.CountEndpoint(resolved: false);
-                graph.AddUnlinked(
+                graph.AddUnlinkedEndpoint(
                     new UnlinkedEndpoint(variable.Key, reason, component.Id, [], variable.Evidence)
                     {
-                        IsSoft = code.Understood is not null,
+                        IsSoft = code.FullyAnalyzedProjectName is not null,
                     }
                 );
             }
@@ -117,27 +131,31 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
 
         var chain = variable.Evidence.Select(e => e with { Layer = EvidenceLayer.Config }).ToImmutableArray();
-        chain = chain.SetItem(chain.Length - 1, chain[^1] with { How = Certainty.Inferred });
-        var caller = new Caller(component.Id, workload.Scope, IsSoft: isObserving || code.Understood is not null);
+        chain = chain.SetItem(chain.Length - 1, chain[^1] with { How = EvidenceCertainty.Inferred });
+        var caller = new AddressCaller(
+            component.Id,
+            workload.Scope,
+            IsSoft: isMonitoringOnly || code.FullyAnalyzedProjectName is not null
+        );
         if (
             linker.Link(
                 endpoints,
                 caller,
                 chain,
-                listMissing: IsAddressKey(variable.Key) || variable.Endpoints.Any(IsSurelyAddress)
+                reportUnresolved: IsAddressKey(variable.Key) || variable.Endpoints.Any(IsUnambiguousAddress)
             )
                 is not { } linked
-            || linked.Targets.All(code.Called.Contains)
+            || linked.Targets.All(code.CalledComponentIds.Contains)
         )
         {
             return;
         }
 
         // A workload that only monitors another one stays up when that one is down.
-        isObserving |=
+        isMonitoringOnly |=
             linked.IsSoft
-            || (code.IsThere && linked.Targets.All(id => graph.Find(id)!.Technology == ProductImages.Dashboard))
-            || endpoints.All(e => HealthProbe.IsPath(e.Path));
+            || (code.HasProject && linked.Targets.All(id => graph.FindComponent(id)!.Technology == ProductImages.Dashboard))
+            || endpoints.All(e => HealthCheckAddresses.IsHealthCheckPath(e.Path));
 
         if (
             workload.Replication is { CoordinatorHosts.Length: > 0 } replication
@@ -148,38 +166,41 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             return;
         }
 
-        var doubt = code.Understood is { } project
+        var unknownReason = code.FullyAnalyzedProjectName is { } project
             ? $"no known call of '{project}' uses '{variable.Key}'"
-            : Doubt(variable, linked);
-        doubt ??=
+            : FindUnknownStrengthReason(variable, linked);
+        unknownReason ??=
             code.HasAllAddresses
             && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase)
-            && linked.Targets.All(id => !graph.Find(id)!.Projects.IsEmpty)
+            && linked.Targets.All(id => !graph.FindComponent(id)!.Projects.IsEmpty)
                 ? $"all clients in '{component.Name}' have an address, so '{variable.Key}' may be used only for links"
                 : null;
         var isUnread =
-            !isObserving
-            && doubt is null
-            && !code.IsThere
+            !isMonitoringOnly
+            && unknownReason is null
+            && !code.HasProject
             && component.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)
-            && !LeadsToStore(endpoints, linked);
-        doubt ??= isUnread
+            && !IsStoreAddress(endpoints, linked);
+        unknownReason ??= isUnread
             ? $"the code of '{component.Name}' was not read, so it is unknown whether it requires the host in '{variable.Key}'"
             : null;
-        var strength = (isObserving, doubt) switch
+        var strength = (isMonitoringOnly, unknownReason) switch
         {
-            (true, _) => Strength.Soft,
-            (_, null) => Strength.Hard,
-            _ => Strength.Unknown,
+            (true, _) => DependencyStrength.Soft,
+            (_, null) => DependencyStrength.Hard,
+            _ => DependencyStrength.Unknown,
         };
         var dependency = new Dependency
         {
             From = component.Id,
             Targets = linked.Targets,
             Strength = strength,
-            Reaches = linked.Reaches,
+            Reaches = linked.ProvidedAccess,
             Evidence = chain,
-            Unknowns = strength == Strength.Unknown ? [new Unknown(Unknown.Strength, doubt!, chain[0].At)] : [],
+            Unknowns =
+                strength == DependencyStrength.Unknown
+                    ? [new UnknownFact(UnknownFact.StrengthSubject, unknownReason!, chain[0].At)]
+                    : [],
         };
         if (isUnread)
         {
@@ -199,7 +220,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         && !bool.TryParse(word, out _);
 
     /// <summary>Returns the reason why the variable alone does not prove a hard dependency, or null if it does.</summary>
-    private string? Doubt(Setting variable, LinkedAddress linked)
+    private string? FindUnknownStrengthReason(Setting variable, LinkedAddress linked)
     {
         if (linked.Targets.All(IsPlainPublicName))
         {
@@ -207,8 +228,10 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             return $"no code that reads '{variable.Key}' was found";
         }
 
-        return _takers.GetValueOrDefault(variable.Evidence[^1].At) is > 1 and var takers && variable.IsFromList
-            ? $"{takers} workloads import the list that contains '{variable.Key}', and it is unknown which of them read it"
+        return
+            _workloadCountByListPosition.GetValueOrDefault(variable.Evidence[^1].At) is > 1 and var workloadCount
+            && variable.IsBulkImported
+            ? $"{workloadCount} workloads import the list that contains '{variable.Key}', and it is unknown which of them read it"
             : null;
     }
 
@@ -216,43 +239,50 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     /// Returns true if an address points to a data store. Also checks the port and database name, because a load balancer may
     /// hide it.
     /// </summary>
-    private bool LeadsToStore(ImmutableArray<EndpointAddress> endpoints, LinkedAddress linked) =>
-        endpoints.Any(e => e.Database is not null || (e.Port is { } port && ComponentKinds.OfPort(port) is not null))
+    private bool IsStoreAddress(ImmutableArray<EndpointAddress> endpoints, LinkedAddress linked) =>
+        endpoints.Any(e => e.Database is not null || (e.Port is { } port && ComponentClassifier.ClassifyByPort(port) is not null))
         || linked.Targets.Any(t =>
             IsStore(t)
-            || (graph.Find(t)!.Kind == ComponentKind.Route && graph.DependenciesOf(t).SelectMany(d => d.Targets).Any(IsStore))
+            || (
+                graph.FindComponent(t)!.Kind == ComponentKind.Route
+                && graph.GetDependencies(t).SelectMany(d => d.Targets).Any(IsStore)
+            )
         );
 
-    private bool IsStore(string id) => graph.Find(id)!.Kind.IsStore();
+    private bool IsStore(string id) => graph.FindComponent(id)!.Kind.IsStore();
 
     /// <summary>Counts the workloads that import each entry of a shared variable list, by the entry's source position.</summary>
-    private static Dictionary<SourcePosition, int> TakersOf(TargetDeclaration declaration)
+    private static Dictionary<SourcePosition, int> CountWorkloadsPerListEntry(TargetDeclaration declaration)
     {
-        var takers = new Dictionary<SourcePosition, int>();
+        var counts = new Dictionary<SourcePosition, int>();
         foreach (var workload in declaration.Workloads)
         {
-            var places = workload
+            var positions = workload
                 .Containers.SelectMany(c => c.Environment)
-                .Where(v => v.IsFromList)
+                .Where(v => v.IsBulkImported)
                 .Select(v => v.Evidence[^1].At);
-            foreach (var place in places.Distinct())
+            foreach (var position in positions.Distinct())
             {
-                takers[place] = takers.GetValueOrDefault(place) + 1;
+                counts[position] = counts.GetValueOrDefault(position) + 1;
             }
         }
 
-        return takers;
+        return counts;
     }
 
-    private static bool IsSurelyAddress(EndpointAddress endpoint) =>
+    private static bool IsUnambiguousAddress(EndpointAddress endpoint) =>
         endpoint.Scheme is not null
-        || HostClassifier.Classify(endpoint.Host, HostContext.Empty).Class == HostClass.KubernetesService;
+        || HostClassifier.Classify(endpoint.Host, HostClassifierOptions.Empty).Class == HostClass.KubernetesService;
 
     public static bool IsAddressKey(string key) =>
-        ConfigurationKey.SaysHost(key)
-        || ConfigurationKey.Normalize(key).StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase);
+        ConfigurationKey.IsHostKey(key)
+        || ConfigurationKey
+            .Normalize(key)
+            .StartsWith(ConfigurationKey.ConnectionStringsPrefix, StringComparison.OrdinalIgnoreCase);
 
     private static bool IsPlainPublicName(string id) =>
         id.StartsWith("host:", StringComparison.Ordinal)
-        && HostClassifier.Classify(id["host:".Length..], HostContext.Empty).Class is HostClass.PublicName or HostClass.PublicIp;
+        && HostClassifier.Classify(id["host:".Length..], HostClassifierOptions.Empty).Class
+            is HostClass.PublicName
+                or HostClass.PublicIp;
 }

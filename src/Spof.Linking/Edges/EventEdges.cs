@@ -9,31 +9,31 @@ internal static class EventEdges
     /// </summary>
     /// <param name="graph">The graph of the deployment target.</param>
     /// <param name="entryPoints">The entry points of the target.</param>
-    /// <param name="messagesOf">Returns the messages that a component sends and receives.</param>
-    /// <param name="canMeet">Takes a consumer id and a producer id, and returns false if they use different brokers.</param>
+    /// <param name="getMessages">Returns the messages that a component sends and receives.</param>
+    /// <param name="mayShareBroker">Takes a consumer id and a producer id, and returns false if they use different brokers.</param>
     public static void AddEventEdges(
         TargetGraph graph,
         IEnumerable<EntryPoint> entryPoints,
-        Func<Component, ImmutableArray<MessageUse>> messagesOf,
-        Func<string, string, bool> canMeet
+        Func<Component, ImmutableArray<MessageUse>> getMessages,
+        Func<string, string, bool> mayShareBroker
     )
     {
         var sent = (
             from component in graph.Components
-            from message in messagesOf(component)
+            from message in getMessages(component)
             where message is { IsSent: true, Names.IsEmpty: false }
             select (component.Id, Message: message)
         ).ToLookup(s => s.Message.Names[0], StringComparer.Ordinal);
         foreach (
             var consumer in entryPoints
                 .Where(e => e.Kind == EntryPointKind.Consumer)
-                .Select(e => graph.Find(e.ComponentId))
+                .Select(e => graph.FindComponent(e.ComponentId))
                 .OfType<Component>()
         )
         {
-            var taken = messagesOf(consumer).RemoveAll(m => m.IsSent);
-            var senders = taken
-                .Select(m => m.Names.SelectMany(name => sent[name]).Where(s => canMeet(consumer.Id, s.Id)).ToArray())
+            var received = getMessages(consumer).RemoveAll(m => m.IsSent);
+            var senders = received
+                .Select(m => m.Names.SelectMany(name => sent[name]).Where(s => mayShareBroker(consumer.Id, s.Id)).ToArray())
                 .ToArray();
             if (senders.Length > 0 && senders.All(s => s.Length > 0))
             {
@@ -42,9 +42,9 @@ internal static class EventEdges
                     {
                         From = consumer.Id,
                         Targets = [.. senders.SelectMany(s => s).Select(s => s.Id).Distinct().Order(StringComparer.Ordinal)],
-                        Strength = Strength.Hard,
-                        Phase = Phase.Background,
-                        Evidence = [taken[0].At, senders[0][0].Message.At with { How = Certainty.Inferred }],
+                        Strength = DependencyStrength.Hard,
+                        Phase = UsagePhases.Background,
+                        Evidence = [received[0].At, senders[0][0].Message.At with { How = EvidenceCertainty.Inferred }],
                     }
                 );
             }

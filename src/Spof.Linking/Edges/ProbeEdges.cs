@@ -19,52 +19,61 @@ internal static class ProbeEdges
     /// <summary>Adds the edges for a container's probes. Must be called after the edges found in code are added.</summary>
     public static void AddProbeEdges(TargetGraph graph, Component component, ContainerDeclaration container)
     {
-        if (graph.ProgramOf(component) is not { } program)
+        if (graph.GetProgram(component) is not { } program)
         {
             return;
         }
 
-        var routes = program.Entries.Where(RouteGroups.AnswersRequests).ToArray();
+        var routes = program.Entries.Where(RouteGroupSplitter.IsRequestHandler).ToArray();
         if (
-            container.Probes.FirstOrDefault(probe => !PagesOf(probe, program).Any()) is { } lost
-            && graph.DependenciesOf(component.Id).Any(d => !d.Code.IsEmpty)
+            container.Probes.FirstOrDefault(probe => !FindProbedEndpoints(probe, program).Any()) is { } unmatchedProbe
+            && graph.GetDependencies(component.Id).Any(d => !d.CodeDependencyIds.IsEmpty)
         )
         {
             graph.AddUnknown(
                 new(
                     $"the checks behind the probe of '{component.Name}'",
-                    $"no endpoint {lost.Path} was found in its code",
-                    lost.At.At
+                    $"no endpoint {unmatchedProbe.Path} was found in its code",
+                    unmatchedProbe.At.At
                 )
             );
         }
 
         var probed =
             from probe in container.Probes
-            from page in PagesOf(probe, program)
-            from need in page.Needs
-            where need.Level >= NeedLevel.Unknown
-            let needing = routes.Count(r => r.Needs.Any(n => n.Dependency == need.Dependency && n.Level >= NeedLevel.Unknown))
-            where probe.IsLiveness || needing < routes.Length
-            from edge in graph.DependenciesOf(component.Id).Where(d => d.Code.Contains(need.Dependency)).Take(1)
+            from endpoint in FindProbedEndpoints(probe, program)
+            from need in endpoint.Needs
+            where need.Level >= DependencyImpact.Unknown
+            let dependentRouteCount = routes.Count(r =>
+                r.Needs.Any(n => n.Dependency == need.Dependency && n.Level >= DependencyImpact.Unknown)
+            )
+            where probe.IsLiveness || dependentRouteCount < routes.Length
+            from edge in graph.GetDependencies(component.Id).Where(d => d.CodeDependencyIds.Contains(need.Dependency)).Take(1)
             orderby need.Level descending, probe.IsLiveness descending
             select new Dependency
             {
                 From = component.Id,
                 Targets = edge.Targets,
                 Reaches = edge.Reaches,
-                Strength = EntryNeeds.StrengthOf(need.Level),
-                Weakness = WeaknessOf(
+                Strength = EntryDependencyResolver.ToStrength(need.Level),
+                Weakness = CreateProbeWeakness(
                     probe,
                     component.Name,
-                    graph.Find(edge.Targets[0])!.Name,
-                    isOptional: needing == 0 && edge.Strength == Strength.Soft
+                    graph.FindComponent(edge.Targets[0])!.Name,
+                    isOptional: dependentRouteCount == 0 && edge.Strength == DependencyStrength.Soft
                 ),
                 Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
                 Unknowns =
-                    need.Level == NeedLevel.Hard
+                    need.Level == DependencyImpact.Hard
                         ? []
-                        : [new Unknown(Unknown.Strength, $"a probe calls {probe.Path}, and {need.Reason}", probe.At.At)],
+                        :
+                        [
+                            new UnknownFact(
+                                UnknownFact.StrengthSubject,
+                                $"a probe calls {probe.Path}, and {need.Reason}",
+                                probe.At.At
+                            ),
+                        ],
             };
         probed.DistinctBy(d => d.Targets[0]).ToList().ForEach(graph.AddDependency);
     }
@@ -73,13 +82,16 @@ internal static class ProbeEdges
     /// Returns the endpoints that a probe calls. Tries an exact path match, then a health endpoint under a path base, then the
     /// health endpoints whose path is unresolved.
     /// </summary>
-    private static IEnumerable<ProgramEntry> PagesOf(ProbeDeclaration probe, CodeProject program)
+    private static IEnumerable<ProgramEntry> FindProbedEndpoints(ProbeDeclaration probe, CodeProject program)
     {
         var healthEndpoints = program.Entries.Where(entry => entry.Kind == EntryKind.Health);
-        var exactMatches = program.Entries.Where(entry => probe.Path.Equals(PathOf(entry), StringComparison.OrdinalIgnoreCase));
+        var exactMatches = program.Entries.Where(entry =>
+            probe.Path.Equals(GetPathOfGetEndpoint(entry), StringComparison.OrdinalIgnoreCase)
+        );
         var pathBaseMatches = healthEndpoints
             .Where(entry =>
-                PathOf(entry) is { Length: > 1 } path && probe.Path.EndsWith(path, StringComparison.OrdinalIgnoreCase)
+                GetPathOfGetEndpoint(entry) is { Length: > 1 } path
+                && probe.Path.EndsWith(path, StringComparison.OrdinalIgnoreCase)
             )
             .OrderBy(entry => entry.Name.Length)
             .TakeLast(1)
@@ -91,30 +103,31 @@ internal static class ProbeEdges
         return Array.Find(candidates, entries => entries.Any()) ?? [];
     }
 
-    private static EntryNeed MarkAsInferred(EntryNeed need) =>
+    private static ProgramEntryDependency MarkAsInferred(ProgramEntryDependency need) =>
         need with
         {
-            Chain = [.. need.Chain.Select((hop, i) => i == 0 ? hop with { How = Certainty.Inferred } : hop)],
+            Chain = [.. need.Chain.Select((hop, i) => i == 0 ? hop with { How = EvidenceCertainty.Inferred } : hop)],
         };
 
-    private static EntryNeed DowngradeHardToUnknown(EntryNeed need) =>
-        need.Level == NeedLevel.Hard
+    private static ProgramEntryDependency DowngradeHardToUnknown(ProgramEntryDependency need) =>
+        need.Level == DependencyImpact.Hard
             ? need with
             {
-                Level = NeedLevel.Unknown,
+                Level = DependencyImpact.Unknown,
                 Reason = "the code does not show the path of its health check endpoint",
             }
             : need;
 
-    private static string? PathOf(ProgramEntry page) => page.Name.Split(' ', 2) is ["GET" or "ANY", var path] ? path : null;
+    private static string? GetPathOfGetEndpoint(ProgramEntry entry) =>
+        entry.Name.Split(' ', 2) is ["GET" or "ANY", var path] ? path : null;
 
-    private static Weakness WeaknessOf(ProbeDeclaration probe, string program, string asked, bool isOptional)
+    private static Weakness CreateProbeWeakness(ProbeDeclaration probe, string program, string dependencyName, bool isOptional)
     {
         if (probe.IsLiveness)
         {
             return new(
                 WeaknessKind.Liveness,
-                $"The liveness probe of '{program}' calls {probe.Path}, which checks '{asked}'. If that is unavailable, all instances restart repeatedly.",
+                $"The liveness probe of '{program}' calls {probe.Path}, which checks '{dependencyName}'. If that is unavailable, all instances restart repeatedly.",
                 LivenessFix
             );
         }
@@ -122,7 +135,7 @@ internal static class ProbeEdges
         var kind = isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome;
         return new(
             kind,
-            $"The readiness probe of '{program}' calls {probe.Path}, which checks '{asked}'. If that fails, no instance gets requests, although "
+            $"The readiness probe of '{program}' calls {probe.Path}, which checks '{dependencyName}'. If that fails, no instance gets requests, although "
                 + (isOptional ? "no route requires it." : "only some routes require it."),
             ReadinessFix
         );

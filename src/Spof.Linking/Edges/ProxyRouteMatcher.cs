@@ -2,8 +2,8 @@ namespace Spof.Linking;
 
 /// <summary>Represents the proxy route that handles a call.</summary>
 /// <param name="Route">The route of the proxy.</param>
-/// <param name="Forwarded">The method and path that the backend receives, such as <c>GET /products/{id}</c>.</param>
-internal sealed record ProxyRouteMatch(RouteDeclaration Route, string Forwarded);
+/// <param name="ForwardedRequest">The method and path that the backend receives, such as <c>GET /products/{id}</c>.</param>
+internal sealed record ProxyRouteMatch(RouteDeclaration Route, string ForwardedRequest);
 
 /// <summary>Selects the route of a proxy by the path of a call.</summary>
 internal static class ProxyRouteMatcher
@@ -29,13 +29,13 @@ internal static class ProxyRouteMatcher
 
         // The code may not show the whole path, so a catch-all route proves nothing.
         var (sent, best) = candidates[0];
-        var start = RequestPath.FromPattern(best.Path).Start;
+        var start = RequestPath.FromPattern(best.Path).Prefix;
         if (start.Length == 0)
         {
             return null;
         }
 
-        if (best.SentPath is { } replacement && sent.AsSpan(1).StartsWith(start, StringComparison.OrdinalIgnoreCase))
+        if (best.RewrittenPathPrefix is { } replacement && sent.AsSpan(1).StartsWith(start, StringComparison.OrdinalIgnoreCase))
         {
             sent = replacement.TrimEnd('/') + sent[(start.Length + 1)..];
         }
@@ -56,18 +56,20 @@ internal static class ProxyRouteMatcher
         // A route that takes everything below its path hides the shorter routes of its host and port. A path without a wildcard
         // does not, because some proxies match it exactly.
         var hiding = matching.FindAll(r =>
-            r.Pattern.TakesAll && r.Pattern.Covers(called) && r.Route.Path?.Contains('*', StringComparison.Ordinal) == true
+            r.Pattern.MatchesAllUnderPrefix
+            && r.Pattern.Covers(called)
+            && r.Route.Path?.Contains('*', StringComparison.Ordinal) == true
         );
         return matching
             .Where(r =>
                 !hiding.Exists(h =>
-                    h.Pattern.Start.Length > r.Pattern.Start.Length
+                    h.Pattern.Prefix.Length > r.Pattern.Prefix.Length
                     && h.Route.Host == r.Route.Host
                     && h.Route.ListenPort == r.Route.ListenPort
                 )
             )
             .OrderByDescending(r => r.Pattern.Covers(called))
-            .ThenByDescending(r => r.Pattern.Start.Length)
+            .ThenByDescending(r => r.Pattern.Prefix.Length)
             .Select(r => r.Route);
     }
 }

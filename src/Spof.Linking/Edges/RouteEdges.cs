@@ -4,13 +4,19 @@ namespace Spof.Linking;
 internal static class RouteEdges
 {
     /// <summary>Adds a component for each route. Must run before code is linked, because code may call a route by host.</summary>
-    public static void AddRoutes(TargetGraph graph)
+    public static void AddRouteComponents(TargetGraph graph)
     {
-        foreach (var route in graph.Declaration.Routes.Where(r => graph.Find(r.Id) is null))
+        foreach (var route in graph.Declaration.Routes.Where(r => graph.FindComponent(r.Id) is null))
         {
-            var proxy = route.ViaWorkloadId is { } via ? graph.Find(via)?.Id : null;
+            var proxy = route.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Id : null;
             graph.AddComponent(
-                ComponentFactory.Virtual(route.Id, NameOf(graph, route), ComponentKind.Route, null, [route.At]) with
+                ComponentFactory.CreateVirtual(
+                    route.Id,
+                    FormatRouteName(graph, route),
+                    ComponentKind.Route,
+                    null,
+                    [route.At]
+                ) with
                 {
                     ServedBy = proxy,
                 }
@@ -22,32 +28,32 @@ internal static class RouteEdges
     {
         foreach (var route in graph.Declaration.Routes.DistinctBy(r => r.Id))
         {
-            if (route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
+            if (route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
             {
                 graph.AddDependency(
                     new Dependency
                     {
                         From = route.Id,
                         Targets = [proxy.Id],
-                        Strength = Strength.Hard,
+                        Strength = DependencyStrength.Hard,
                         Evidence = [route.At],
                     }
                 );
             }
 
-            AddBackends(graph, linker, route);
+            AddBackendEdges(graph, linker, route);
         }
     }
 
-    private static void AddBackends(TargetGraph graph, AddressLinker linker, RouteDeclaration route)
+    private static void AddBackendEdges(TargetGraph graph, AddressLinker linker, RouteDeclaration route)
     {
         var linked = route
             .Backends.Select(b =>
                 (
                     Backend: b,
                     Link: linker.Link(
-                        [b.Address with { Path = b.Address.Path ?? route.SentPath }],
-                        new Caller(route.Id, b.Scope, Technology.Http),
+                        [b.Address with { Path = b.Address.Path ?? route.RewrittenPathPrefix }],
+                        new AddressCaller(route.Id, b.Scope, TechnologyIds.Http),
                         [b.At]
                     )
                 )
@@ -57,12 +63,13 @@ internal static class RouteEdges
         var targets = linked.SelectMany(b => b.Link!.Targets).Distinct(StringComparer.Ordinal).ToImmutableArray();
         if (targets.Length > 0)
         {
-            var evidence = linked.Select(b => Resolved(b.Backend.At)).ToImmutableArray();
+            var evidence = linked.Select(b => MarkResolvedUnlessInferred(b.Backend.At)).ToImmutableArray();
 
             // A proxy that never fails over from a cluster member requires that member.
-            var clustered = route.Weakness?.Kind == WeaknessKind.NoFailover ? targets : linker.Clustered(targets);
+            var clustered = route.Weakness?.Kind == WeaknessKind.NoFailover ? targets : linker.CollapseToCluster(targets);
             var hasNothingToFailOverTo =
-                route is { Backends.Length: 1, Weakness.Kind: WeaknessKind.PartialFailover } && !AreReplicas(graph, targets);
+                route is { Backends.Length: 1, Weakness.Kind: WeaknessKind.PartialFailover }
+                && !IsReplicatedComposeService(graph, targets);
             var weakness = hasNothingToFailOverTo ? null : route.Weakness;
             graph.AddDependency(
                 new Dependency
@@ -70,8 +77,8 @@ internal static class RouteEdges
                     From = route.Id,
                     Targets = clustered,
                     Needed = route.IsSplit ? clustered.Length : 1,
-                    Strength = Strength.Hard,
-                    Client = route.Client ?? new Resilience(),
+                    Strength = DependencyStrength.Hard,
+                    Client = route.BackendResilience ?? new Resilience(),
                     Weakness = weakness,
                     Evidence = evidence,
                 }
@@ -79,7 +86,11 @@ internal static class RouteEdges
         }
 
         // In Compose, a DNS name disappears with its container. The name of a Kubernetes Service remains.
-        if (graph.Declaration.Kind == TargetKind.Compose && route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
+        if (
+            graph.Declaration.Kind == TargetKind.Compose
+            && route.ProxyWorkloadId is { } via
+            && graph.FindComponent(via) is { } proxy
+        )
         {
             foreach (
                 var (backend, link) in linked.Where(b =>
@@ -87,8 +98,8 @@ internal static class RouteEdges
                 )
             )
             {
-                var doubt = new Unknown(
-                    Unknown.Strength,
+                var unknown = new UnknownFact(
+                    UnknownFact.StrengthSubject,
                     $"'{proxy.Name}' does not start unless a container named '{backend.Address.Host}' is running",
                     backend.At.At
                 );
@@ -97,10 +108,10 @@ internal static class RouteEdges
                     {
                         From = proxy.Id,
                         Targets = link!.Targets,
-                        Strength = Strength.Unknown,
-                        Phase = Phase.Startup,
+                        Strength = DependencyStrength.Unknown,
+                        Phase = UsagePhases.Startup,
                         Evidence = [backend.At],
-                        Unknowns = [doubt],
+                        Unknowns = [unknown],
                     }
                 );
             }
@@ -110,18 +121,19 @@ internal static class RouteEdges
     /// <summary>
     /// Returns true if the proxy itself chooses among the replicas of a Compose service. In a cluster, the platform chooses.
     /// </summary>
-    private static bool AreReplicas(TargetGraph graph, ImmutableArray<string> targets) =>
-        graph.Declaration.Kind == TargetKind.Compose && graph.Find(targets[0])?.Instances.Min > 1;
+    private static bool IsReplicatedComposeService(TargetGraph graph, ImmutableArray<string> targets) =>
+        graph.Declaration.Kind == TargetKind.Compose && graph.FindComponent(targets[0])?.Instances.Min > 1;
 
-    private static Evidence Resolved(Evidence at) => at.How == Certainty.Inferred ? at : at with { How = Certainty.Resolved };
+    private static Evidence MarkResolvedUnlessInferred(Evidence at) =>
+        at.How == EvidenceCertainty.Inferred ? at : at with { How = EvidenceCertainty.Resolved };
 
     /// <summary>Formats the display name of a route from its proxy, host and path.</summary>
-    public static string NameOf(TargetGraph graph, RouteDeclaration route)
+    public static string FormatRouteName(TargetGraph graph, RouteDeclaration route)
     {
-        var proxy = route.ViaWorkloadId is { } via ? graph.Find(via)?.Name : null;
+        var proxy = route.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Name : null;
         var portSuffix = route.ListenPort is { } port ? ":" + port : "";
-        var place = (route.Host ?? "") + (route.Path ?? portSuffix);
+        var address = (route.Host ?? "") + (route.Path ?? portSuffix);
         var owner = proxy ?? route.Id.Split('#')[0].Split('/')[^1];
-        return place.Length == 0 ? owner : $"{owner} {place}";
+        return address.Length == 0 ? owner : $"{owner} {address}";
     }
 }

@@ -5,18 +5,18 @@ internal static class TrafficEdges
 {
     public static void AddTrafficEdges(TargetGraph graph)
     {
-        if (graph.Declaration.Traffic.IsEmpty)
+        if (graph.Declaration.AllowedTraffic.IsEmpty)
         {
             return;
         }
 
-        var shown = Shown(graph);
-        foreach (var traffic in graph.Declaration.Traffic)
+        var knownCalls = GetKnownCalls(graph);
+        foreach (var traffic in graph.Declaration.AllowedTraffic)
         {
             if (
-                graph.Find(traffic.FromWorkloadId) is { } from
-                && graph.Find(traffic.ToWorkloadId) is { } to
-                && shown.Add((from.Id, to.Id))
+                graph.FindComponent(traffic.FromWorkloadId) is { } from
+                && graph.FindComponent(traffic.ToWorkloadId) is { } to
+                && knownCalls.Add((from.Id, to.Id))
             )
             {
                 graph.AddDependency(
@@ -24,11 +24,15 @@ internal static class TrafficEdges
                     {
                         From = from.Id,
                         Targets = [to.Id],
-                        Strength = Strength.Unknown,
-                        Evidence = [traffic.At with { How = Certainty.Inferred }],
+                        Strength = DependencyStrength.Unknown,
+                        Evidence = [traffic.At with { How = EvidenceCertainty.Inferred }],
                         Unknowns =
                         [
-                            new Unknown(Unknown.Strength, $"{traffic.At.Text}, which does not prove a dependency", traffic.At.At),
+                            new UnknownFact(
+                                UnknownFact.StrengthSubject,
+                                $"{traffic.At.Text}, which does not prove a dependency",
+                                traffic.At.At
+                            ),
                         ],
                     }
                 );
@@ -37,34 +41,34 @@ internal static class TrafficEdges
     }
 
     /// <summary>Returns the known caller and callee pairs, including calls through shared names and proxy routes.</summary>
-    private static HashSet<(string From, string To)> Shown(TargetGraph graph)
+    private static HashSet<(string From, string To)> GetKnownCalls(TargetGraph graph)
     {
-        var shown = new HashSet<(string, string)>();
+        var knownCalls = new HashSet<(string, string)>();
         foreach (var dependency in graph.Dependencies)
         {
             foreach (var target in dependency.Targets)
             {
-                Show(dependency.From, target);
+                AddKnownCall(dependency.From, target);
             }
         }
 
         foreach (var route in graph.Declaration.Routes)
         {
-            if (route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
+            if (route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
             {
-                Show(proxy.Id, route.Id);
+                AddKnownCall(proxy.Id, route.Id);
             }
         }
 
-        return shown;
+        return knownCalls;
 
-        void Show(string from, string to)
+        void AddKnownCall(string from, string to)
         {
-            if (shown.Add((from, to)) && graph.Find(to) is { Kind: ComponentKind.Route } route)
+            if (knownCalls.Add((from, to)) && graph.FindComponent(to) is { Kind: ComponentKind.Route } route)
             {
-                foreach (var target in graph.DependenciesOf(route.Id).SelectMany(d => d.Targets))
+                foreach (var target in graph.GetDependencies(route.Id).SelectMany(d => d.Targets))
                 {
-                    Show(from, target);
+                    AddKnownCall(from, target);
                 }
             }
         }

@@ -4,25 +4,29 @@ namespace Spof.Linking;
 /// Finds the entry points of a target: publicly reachable components (or the graph's roots if there are none), consumers and
 /// jobs.
 /// </summary>
-internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<string, CodeProject> projects, OwnEndpoints own)
+internal sealed class EntryPointFinder(
+    TargetGraph graph,
+    IReadOnlyDictionary<string, CodeProject> projects,
+    ProxyOwnEndpoints ownEndpoints
+)
 {
     /// <summary>The criticality tier of consumers and jobs.</summary>
-    public const int TierOfWork = 2;
+    public const int BackgroundWorkTier = 2;
 
-    private static readonly string[] HealthPageWords = ["status", "health", "watchdog", "monitor"];
+    private static readonly string[] HealthDashboardNameWords = ["status", "health", "watchdog", "monitor"];
 
-    private readonly ILookup<string, NameDeclaration> _names = graph.Declaration.Names.ToLookup(
+    private readonly ILookup<string, HostNameDeclaration> _names = graph.Declaration.Names.ToLookup(
         n => n.Id,
         StringComparer.Ordinal
     );
-    private readonly ProxyChains _chains = new(graph, own);
+    private readonly ProxyChains _chains = new(graph, ownEndpoints);
 
-    public ImmutableArray<EntryPoint> Find()
+    public ImmutableArray<EntryPoint> FindEntryPoints()
     {
         var found = new Dictionary<string, EntryPoint>(StringComparer.Ordinal);
         foreach (var exposure in graph.Declaration.Exposures)
         {
-            foreach (var entry in OfExposure(exposure))
+            foreach (var entry in GetEntryPointsForExposure(exposure))
             {
                 found.TryAdd(entry.Id, entry);
             }
@@ -30,17 +34,20 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
 
         if (found.Count == 0)
         {
-            AddRoots(found);
+            AddRootEntryPoints(found);
         }
 
-        LowerInnerPorts(found);
+        DemoteInternalNodePorts(found);
 
-        AddBackground(new ReachedComponents(graph).From(found.Values.Select(e => e.ComponentId)), found);
+        AddBackgroundEntryPoints(
+            new ComponentReachability(graph).GetReachableIds(found.Values.Select(e => e.ComponentId)),
+            found
+        );
 
         return [.. found.Values];
     }
 
-    private IEnumerable<EntryPoint> OfExposure(ExposureDeclaration exposure)
+    private IEnumerable<EntryPoint> GetEntryPointsForExposure(ExposureDeclaration exposure)
     {
         var kind = exposure.Kind switch
         {
@@ -50,7 +57,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             ExposureKind.NodePort => EntryPointKind.NodePort,
             _ => EntryPointKind.PublishedPort,
         };
-        if (graph.Find(exposure.TargetId) is not { } target || IsStore(target))
+        if (graph.FindComponent(exposure.TargetId) is not { } target || IsStore(target))
         {
             yield break;
         }
@@ -58,7 +65,12 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         if (exposure.Kind == ExposureKind.PublishedPort && target.Kind != ComponentKind.Route)
         {
             // The workload's routes are exposed separately. On this port, the workload serves its own endpoints.
-            yield return Entry(exposure.Id, graph.Find(own.IdOfOwnEndpoints(target.Id))!, kind, exposure.At);
+            yield return CreateEntryPoint(
+                exposure.Id,
+                graph.FindComponent(ownEndpoints.GetOwnEndpointsId(target.Id))!,
+                kind,
+                exposure.At
+            );
             yield break;
         }
 
@@ -68,22 +80,25 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             yield break;
         }
 
-        foreach (var answering in _chains.From(exposure, target))
+        foreach (var responder in _chains.GetServingComponents(exposure, target))
         {
             var id = exposure.Id;
-            if (answering.Id.IndexOf('#', StringComparison.Ordinal) is >= 0 and var place)
+            if (responder.Id.IndexOf('#', StringComparison.Ordinal) is >= 0 and var hashIndex)
             {
                 // A route's id consists of the object that exposes it and the route's position in that object.
-                id = exposure.Id.Split('#')[0] + answering.Id[place..];
-                graph.AddAlias(id, answering.Id);
+                id = exposure.Id.Split('#')[0] + responder.Id[hashIndex..];
+                graph.AddAlias(id, responder.Id);
             }
 
-            yield return Entry(id, answering, kind, exposure.At);
+            yield return CreateEntryPoint(id, responder, kind, exposure.At);
         }
 
-        if (exposure.Kind == ExposureKind.PublishedPort && own.Beside(target.Id) is { } itself)
+        if (
+            exposure.Kind == ExposureKind.PublishedPort
+            && ownEndpoints.FindOwnEndpointsOfRouteProxy(target.Id) is { } ownEndpointsComponent
+        )
         {
-            yield return Entry(itself.Id, itself, kind, exposure.At);
+            yield return CreateEntryPoint(ownEndpointsComponent.Id, ownEndpointsComponent, kind, exposure.At);
         }
     }
 
@@ -91,14 +106,17 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     /// Lowers the tier of node ports whose service is also reached through a load balancer or an ingress. Such a port is usually
     /// for debugging, and users call the public entry point.
     /// </summary>
-    private void LowerInnerPorts(Dictionary<string, EntryPoint> found)
+    private void DemoteInternalNodePorts(Dictionary<string, EntryPoint> found)
     {
-        var inner = found.Values.Where(e => e is { Tier: 1, Kind: EntryPointKind.NodePort }).ToArray();
-        var doors = found.Values.Where(e =>
+        var nodePorts = found.Values.Where(e => e is { Tier: 1, Kind: EntryPointKind.NodePort }).ToArray();
+        var publicEntryPoints = found.Values.Where(e =>
             e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute or EntryPointKind.LoadBalancer
         );
-        var called = inner.Length == 0 ? [] : new ReachedComponents(graph).From(doors.Select(e => e.ComponentId));
-        foreach (var entry in inner.Where(e => called.Contains(e.ComponentId)))
+        var called =
+            nodePorts.Length == 0
+                ? []
+                : new ComponentReachability(graph).GetReachableIds(publicEntryPoints.Select(e => e.ComponentId));
+        foreach (var entry in nodePorts.Where(e => called.Contains(e.ComponentId)))
         {
             found[entry.Id] = entry with { Tier = 2 };
         }
@@ -107,9 +125,13 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     // A name that several workloads share counts as a store if all of them are stores.
     private bool IsStore(Component target) =>
         target.Kind.IsStore()
-        || (target.Kind == ComponentKind.Route && _names.Contains(target.Id) && Behind(target).All(c => c.Kind.IsStore()));
+        || (
+            target.Kind == ComponentKind.Route
+            && _names.Contains(target.Id)
+            && GetDirectDependencies(target).All(c => c.Kind.IsStore())
+        );
 
-    private EntryPoint Entry(string id, Component component, EntryPointKind kind, Evidence at) =>
+    private EntryPoint CreateEntryPoint(string id, Component component, EntryPointKind kind, Evidence at) =>
         new()
         {
             Id = id,
@@ -127,47 +149,51 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             return 3;
         }
 
-        return kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? TierOfWork : 1;
+        return kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? BackgroundWorkTier : 1;
     }
 
     /// <summary>Returns true for an operations tool, a route to such a tool, or a database migrator.</summary>
     private bool IsForOperators(Component component) =>
         component.Kind == ComponentKind.Route
-            ? Behind(component).Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)).ToArray()
-                is [_, ..] ends
-                && ends.All(IsTool)
-            : IsTool(component) || (component.Projects is [var only] && Migrates(projects.GetValueOrDefault(only)));
+            ? GetDirectDependencies(component)
+                .Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer))
+                .ToArray()
+                is [_, ..] backends
+                && backends.All(IsOperationsTool)
+            : IsOperationsTool(component)
+                || (component.Projects is [var only] && IsDatabaseMigrator(projects.GetValueOrDefault(only)));
 
-    private bool IsTool(Component component) => ComponentKinds.IsForOperators(component) || ShowsHealth(component);
+    private bool IsOperationsTool(Component component) =>
+        ComponentClassifier.IsOperationsTool(component) || IsHealthDashboard(component);
 
     /// <summary>
     /// Returns true for a program that is named like a health dashboard, configures HealthChecksUI and has only soft
     /// dependencies.
     /// </summary>
-    private bool ShowsHealth(Component component) =>
-        graph.ProgramOf(component) is { } program
-        && Array.Exists(HealthPageWords, word => program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase))
-        && program.Entries.All(e => e.Needs.All(n => n.Level <= NeedLevel.Soft))
+    private bool IsHealthDashboard(Component component) =>
+        graph.GetProgram(component) is { } program
+        && Array.Exists(HealthDashboardNameWords, word => program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase))
+        && program.Entries.All(e => e.Needs.All(n => n.Level <= DependencyImpact.Soft))
         && graph
-            .Declaration.Workloads.Where(w => graph.Find(w.Id)?.Id == component.Id)
+            .Declaration.Workloads.Where(w => graph.FindComponent(w.Id)?.Id == component.Id)
             .SelectMany(w => w.Containers)
             .SelectMany(c => c.Environment)
             .Concat(program.Configuration.SelectMany(f => f.Settings))
             .Any(s => s.Key.Replace("-", "").StartsWith("HealthChecksUI", StringComparison.OrdinalIgnoreCase));
 
-    private static bool Migrates(CodeProject? project) =>
+    private static bool IsDatabaseMigrator(CodeProject? project) =>
         project is { Kind: not ProjectKind.Web }
-        && NameLikeness.Core(project.AssemblyName).TrimEnd('s') is var name
+        && NameNormalizer.TrimServiceSuffixes(project.AssemblyName).TrimEnd('s') is var name
         && (name.EndsWith("migrator", StringComparison.Ordinal) || name.EndsWith("migration", StringComparison.Ordinal));
 
     /// <summary>
     /// Adds the consumers and scheduled jobs that no public entry point reaches, as entry points of a lower tier.
     /// </summary>
-    private void AddBackground(HashSet<string> reached, Dictionary<string, EntryPoint> found)
+    private void AddBackgroundEntryPoints(HashSet<string> reached, Dictionary<string, EntryPoint> found)
     {
         foreach (var workload in graph.Declaration.Workloads)
         {
-            if (graph.Find(workload.Id) is not { } component || reached.Contains(component.Id))
+            if (graph.FindComponent(workload.Id) is not { } component || reached.Contains(component.Id))
             {
                 continue;
             }
@@ -175,21 +201,21 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             var isConsumer =
                 IsConsumer(component)
                 || workload.Cloud?.IsWorker == true
-                || graph.ProgramOf(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
+                || graph.GetProgram(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
                 // Only the code of a function app shows whether it serves requests.
-                var isCalled =
+                var servesRequests =
                     workload.Cloud is not null
-                    && graph.ProgramOf(component) is { Kind: ProjectKind.Worker } program
+                    && graph.GetProgram(component) is { Kind: ProjectKind.Worker } program
                     && program.Entries.Any(e => e.Kind == EntryKind.Route);
-                var kind = (isCalled, isConsumer, workload.Role) switch
+                var kind = (servesRequests, isConsumer, workload.Role) switch
                 {
                     (true, _, _) => EntryPointKind.LoadBalancer,
                     (_, true, WorkloadRole.Service) => EntryPointKind.Consumer,
                     _ => EntryPointKind.ScheduledJob,
                 };
-                found.TryAdd(component.Id, Entry(component.Id, component, kind, workload.At));
+                found.TryAdd(component.Id, CreateEntryPoint(component.Id, component, kind, workload.At));
             }
         }
 
@@ -198,18 +224,18 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             var component in graph.Components.Where(c => c.Projects.Contains(c.Id) && IsConsumer(c) && !reached.Contains(c.Id))
         )
         {
-            found.TryAdd(component.Id, Entry(component.Id, component, EntryPointKind.Consumer, component.Evidence[0]));
+            found.TryAdd(component.Id, CreateEntryPoint(component.Id, component, EntryPointKind.Consumer, component.Evidence[0]));
         }
     }
 
     private bool IsConsumer(Component component) =>
         component.Projects.Any(p =>
             projects.TryGetValue(p, out var project)
-            && (project.Kind == ProjectKind.Worker || WorksAside(graph.ProgramOf(component) ?? project))
+            && (project.Kind == ProjectKind.Worker || IsBackgroundOnly(graph.GetProgram(component) ?? project))
         );
 
     /// <summary>Returns true if a project processes messages or runs jobs, and serves no requests except health checks.</summary>
-    private static bool WorksAside(CodeProject project) =>
+    private static bool IsBackgroundOnly(CodeProject project) =>
         project.Entries.Any(e => e.Kind is EntryKind.Consumer or EntryKind.Job or EntryKind.Background)
         && !project.Entries.Any(e => e.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod);
 
@@ -217,87 +243,96 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     /// Adds the components that have no callers, including cycles with no outside caller. Uses DaemonSets only if there is no
     /// other root, and stores only if all roots are stores and the code contains no web or worker project.
     /// </summary>
-    private void AddRoots(Dictionary<string, EntryPoint> found)
+    private void AddRootEntryPoints(Dictionary<string, EntryPoint> found)
     {
         var roots = SourceGroups
-            .GroupsWithoutCallers(graph)
+            .FindGroupsWithoutCallers(graph)
             .SelectMany(g =>
-                OnePerFate([
-                    .. WithoutBackends(g)
+                SelectCycleRepresentatives([
+                    .. ExcludeRouteBackends(g)
                         .Where(c =>
                             !c.Id.StartsWith("host:", StringComparison.Ordinal)
                             && !IsConsumer(c)
-                            && !ComponentKinds.IsInfrastructure(c)
+                            && !ComponentClassifier.IsInfrastructure(c)
                         ),
                 ])
             )
             .ToArray();
-        var agents = graph
+        var daemonSetIds = graph
             .Declaration.Workloads.Where(w => w.SourceKind == "DaemonSet")
-            .Select(w => graph.Find(w.Id)?.Id)
+            .Select(w => graph.FindComponent(w.Id)?.Id)
             .ToHashSet();
-        var callers = roots.Where(c => !c.Kind.IsStore() && !LeadsToStores(c)).ToArray();
-        var services = callers.Where(c => !agents.Contains(c.Id)).ToArray();
+        var callers = roots.Where(c => !c.Kind.IsStore() && !IsRouteToStores(c)).ToArray();
+        var services = callers.Where(c => !daemonSetIds.Contains(c.Id)).ToArray();
         var stores = projects.Values.Any(p => p.Kind is ProjectKind.Web or ProjectKind.Worker) ? [] : roots;
         var preferredRoots = services.Length > 0 ? services : callers;
         foreach (var component in preferredRoots.Length > 0 ? preferredRoots : stores)
         {
             found.TryAdd(
                 component.Id,
-                Entry(component.Id, component, EntryPointKind.Root, component.Evidence[^1] with { How = Certainty.Inferred })
+                CreateEntryPoint(
+                    component.Id,
+                    component,
+                    EntryPointKind.Root,
+                    component.Evidence[^1] with
+                    {
+                        How = EvidenceCertainty.Inferred,
+                    }
+                )
             );
         }
     }
 
     /// <summary>Returns one representative, the smallest id, of each set of components that require each other.</summary>
-    private IEnumerable<Component> OnePerFate(Component[] group)
+    private IEnumerable<Component> SelectCycleRepresentatives(Component[] group)
     {
         if (group.Length < 2)
         {
             return group;
         }
 
-        var needs = group
-            .SelectMany(c => graph.DependenciesOf(c.Id))
+        var hardEdges = group
+            .SelectMany(c => graph.GetDependencies(c.Id))
             .Where(d =>
-                d is { Strength: Strength.Hard, Access: Access.Both, Targets.Length: 1 } && (d.Phase & Phase.Request) != 0
+                d is { Strength: DependencyStrength.Hard, Access: AccessModes.Both, Targets.Length: 1 }
+                && (d.Phase & UsagePhases.Request) != 0
             )
-            .Select(d => (d.From, To: graph.Find(d.Targets[0])?.Id ?? d.Targets[0]))
+            .Select(d => (d.From, To: graph.FindComponent(d.Targets[0])?.Id ?? d.Targets[0]))
             .ToArray();
-        var forward = needs.ToLookup(n => n.From, n => n.To, StringComparer.Ordinal);
-        var backward = needs.ToLookup(n => n.To, n => n.From, StringComparer.Ordinal);
-        var spoken = new HashSet<string>(StringComparer.Ordinal);
-        var speakers = new List<Component>();
+        var forward = hardEdges.ToLookup(n => n.From, n => n.To, StringComparer.Ordinal);
+        var backward = hardEdges.ToLookup(n => n.To, n => n.From, StringComparer.Ordinal);
+        var covered = new HashSet<string>(StringComparer.Ordinal);
+        var representatives = new List<Component>();
         foreach (var component in group.OrderBy(c => c.Kind.IsStore()).ThenBy(c => c.Id, StringComparer.Ordinal))
         {
-            if (spoken.Add(component.Id))
+            if (covered.Add(component.Id))
             {
-                speakers.Add(component);
-                var together = ReachedComponents.Follow([component.Id], id => forward[id]);
-                together.IntersectWith(ReachedComponents.Follow([component.Id], id => backward[id]));
-                spoken.UnionWith(together);
+                representatives.Add(component);
+                var together = ComponentReachability.GetTransitiveClosure([component.Id], id => forward[id]);
+                together.IntersectWith(ComponentReachability.GetTransitiveClosure([component.Id], id => backward[id]));
+                covered.UnionWith(together);
             }
         }
 
-        return speakers;
+        return representatives;
     }
 
     /// <summary>Removes the backends of a cycle's routes, because callers reach them through those routes.</summary>
-    private IEnumerable<Component> WithoutBackends(IReadOnlyList<Component> group)
+    private IEnumerable<Component> ExcludeRouteBackends(IReadOnlyList<Component> group)
     {
-        var behind = group
+        var backendIds = group
             .Where(c => c.Kind == ComponentKind.Route)
-            .SelectMany(Behind)
+            .SelectMany(GetDirectDependencies)
             .Select(c => c.Id)
             .ToHashSet(StringComparer.Ordinal);
-        return group.Where(c => !behind.Contains(c.Id));
+        return group.Where(c => !backendIds.Contains(c.Id));
     }
 
-    private bool LeadsToStores(Component route) =>
+    private bool IsRouteToStores(Component route) =>
         route.Kind == ComponentKind.Route
-        && Behind(route).ToArray() is { Length: > 0 } behind
-        && behind.All(c => c.Kind.IsStore());
+        && GetDirectDependencies(route).ToArray() is { Length: > 0 } backends
+        && backends.All(c => c.Kind.IsStore());
 
-    private IEnumerable<Component> Behind(Component component) =>
-        graph.DependenciesOf(component.Id).SelectMany(d => d.Targets).Select(graph.Find).OfType<Component>();
+    private IEnumerable<Component> GetDirectDependencies(Component component) =>
+        graph.GetDependencies(component.Id).SelectMany(d => d.Targets).Select(graph.FindComponent).OfType<Component>();
 }

@@ -3,43 +3,45 @@ namespace Spof.Linking;
 /// <summary>Represents the set of requests that match every route passed so far. Each route narrows the set.</summary>
 /// <param name="Host">The requested host, or null for any host.</param>
 /// <param name="Path">The narrowest path pattern so far, as the next proxy receives it, or null for any path.</param>
-/// <param name="Elsewhere">The paths that other routes handle instead.</param>
-internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray<RequestPath> Elsewhere)
+/// <param name="ExcludedPaths">The paths that other routes handle instead.</param>
+internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray<RequestPath> ExcludedPaths)
 {
     /// <summary>The original and the rewritten path prefix of the last path rewrite, or null if there was none.</summary>
-    private (string Asked, string Sent)? Changed { get; init; }
+    private (string Asked, string Sent)? PathRewrite { get; init; }
 
     public static ProxiedRequest Any { get; } = new(null, null, []);
 
     /// <summary>The path as the original caller sends it, before any rewrite.</summary>
-    public string? AskedPath => Asked(Path);
+    public string? OriginalPath => GetOriginalPath(Path);
 
     /// <summary>Returns each route of a proxy that matches some of these requests, with the requests that it forwards.</summary>
-    public IEnumerable<(RouteDeclaration Route, ProxiedRequest Request)> Through(IReadOnlyCollection<RouteDeclaration> routes)
+    public IEnumerable<(RouteDeclaration Route, ProxiedRequest Request)> SplitByRoute(
+        IReadOnlyCollection<RouteDeclaration> routes
+    )
     {
         // If no route matches the host, the proxy is assumed to be called with one of its own hosts.
-        var forHost = routes.Where(r => Fits(r.Host)).ToArray();
+        var forHost = routes.Where(r => MatchesHost(r.Host)).ToArray();
         return (forHost.Length > 0 ? forHost : routes)
-            .Select(r => (r, Request: Into(r, routes)))
+            .Select(r => (r, Request: NarrowToRoute(r, routes)))
             .Where(r => r.Request is not null)
             .Select(r => (r.r, r.Request!));
     }
 
     /// <summary>Returns true if one route handles all these requests. A catch-all route does not count.</summary>
-    public bool IsTakenBy(IEnumerable<RouteDeclaration> routes)
+    public bool IsFullyHandledBy(IEnumerable<RouteDeclaration> routes)
     {
-        var asked = RequestPath.FromPattern(Path);
+        var requested = RequestPath.FromPattern(Path);
         return routes
             .Select(r => RequestPath.FromPattern(r.Path))
-            .Any(r => r is { TakesAll: true, Start.Length: > 0 } && r.Covers(asked));
+            .Any(r => r is { MatchesAllUnderPrefix: true, Prefix.Length: > 0 } && r.Covers(requested));
     }
 
     /// <summary>Returns the subset of these requests that a route handles, or null if it handles none.</summary>
-    public ProxiedRequest? Into(RouteDeclaration route, IEnumerable<RouteDeclaration> routes)
+    public ProxiedRequest? NarrowToRoute(RouteDeclaration route, IEnumerable<RouteDeclaration> routes)
     {
-        var (asked, taken) = (RequestPath.FromPattern(Path), RequestPath.FromPattern(route.Path));
-        var isNarrower = asked.Covers(taken);
-        if (!isNarrower && !taken.Covers(asked))
+        var (requested, routePath) = (RequestPath.FromPattern(Path), RequestPath.FromPattern(route.Path));
+        var isNarrower = requested.Covers(routePath);
+        if (!isNarrower && !routePath.Covers(requested))
         {
             return null;
         }
@@ -47,67 +49,68 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
         var longer = routes
             .Where(r => r.Host == route.Host && r.ListenPort == route.ListenPort)
             .Select(r => RequestPath.FromPattern(r.Path))
-            .Where(r => r.TakesAll && r.Start.Length > taken.Start.Length);
-        ImmutableArray<RequestPath> elsewhere = [.. Elsewhere, .. longer];
-        if (elsewhere.Any(e => e.Covers(isNarrower ? taken : asked)))
+            .Where(r => r.MatchesAllUnderPrefix && r.Prefix.Length > routePath.Prefix.Length);
+        ImmutableArray<RequestPath> excludedPaths = [.. ExcludedPaths, .. longer];
+        if (excludedPaths.Any(e => e.Covers(isNarrower ? routePath : requested)))
         {
             return null;
         }
 
         var host = Host is null or ['*', ..] ? route.Host ?? Host : Host;
         var path = isNarrower ? route.Path ?? Path : Path;
-        return this with { Host = host, Path = path, Elsewhere = elsewhere };
+        return this with { Host = host, Path = path, ExcludedPaths = excludedPaths };
     }
 
     /// <summary>Returns these requests as the route's backend receives them, after the route's path rewrite.</summary>
-    public ProxiedRequest SentBy(RouteDeclaration route)
+    public ProxiedRequest ApplyPathRewrite(RouteDeclaration route)
     {
-        if (route.SentPath is null)
+        if (route.RewrittenPathPrefix is null)
         {
             return this;
         }
 
-        var sent = "/" + route.SentPath.Trim('/');
-        var start = RequestPath.FromPattern(route.Path).Start;
+        var sent = "/" + route.RewrittenPathPrefix.Trim('/');
+        var start = RequestPath.FromPattern(route.Path).Prefix;
         return this with
         {
-            Path = Moved(RequestPath.FromPattern(Path)),
-            Elsewhere =
+            Path = RewritePath(RequestPath.FromPattern(Path)),
+            ExcludedPaths =
             [
-                .. Elsewhere
-                    .Where(e => e.Start.StartsWith(start, StringComparison.OrdinalIgnoreCase))
-                    .Select(e => e with { Start = Moved(e).Trim('/') }),
+                .. ExcludedPaths
+                    .Where(e => e.Prefix.StartsWith(start, StringComparison.OrdinalIgnoreCase))
+                    .Select(e => e with { Prefix = RewritePath(e).Trim('/') }),
             ],
-            Changed = (Asked("/" + start)!, sent),
+            PathRewrite = (GetOriginalPath("/" + start)!, sent),
         };
 
-        string Moved(RequestPath path) => Joined(sent, path.Start.Length > start.Length ? path.Start[start.Length..] : "");
+        string RewritePath(RequestPath path) =>
+            JoinPaths(sent, path.Prefix.Length > start.Length ? path.Prefix[start.Length..] : "");
     }
 
-    private string? Asked(string? path)
+    private string? GetOriginalPath(string? path)
     {
         // A YARP path may omit the leading slash.
         var slashed = path is null or "" or ['/' or '~', ..] ? path : "/" + path;
-        if (Changed is not { } changed || slashed is null)
+        if (PathRewrite is not { } changed || slashed is null)
         {
             return slashed;
         }
 
         return slashed.StartsWith(changed.Sent, StringComparison.OrdinalIgnoreCase)
-            ? Joined(changed.Asked, slashed[changed.Sent.Length..])
+            ? JoinPaths(changed.Asked, slashed[changed.Sent.Length..])
             : $"{changed.Asked} {slashed}";
     }
 
-    private static string Joined(string start, string rest) =>
+    private static string JoinPaths(string start, string rest) =>
         rest.Trim('/').Length == 0 ? start : $"{start.TrimEnd('/')}/{rest.TrimStart('/')}";
 
-    private bool Fits(string? host) =>
+    private bool MatchesHost(string? host) =>
         host is null
         || Host is null
         || host.Equals(Host, StringComparison.OrdinalIgnoreCase)
-        || IsBelow(host, Host)
-        || IsBelow(Host, host);
+        || MatchesWildcardHost(host, Host)
+        || MatchesWildcardHost(Host, host);
 
-    private static bool IsBelow(string host, string pattern) =>
+    private static bool MatchesWildcardHost(string host, string pattern) =>
         pattern is ['*', .. var domain] && host.EndsWith(domain, StringComparison.OrdinalIgnoreCase);
 }

@@ -4,90 +4,93 @@ namespace Spof.Linking;
 /// Follows a route through the proxies behind it. A proxy does not depend on its backends, so a request that passes several
 /// proxies is modeled as a chain of routes.
 /// </summary>
-internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
+internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoints)
 {
     /// <summary>The maximum number of proxies to follow one request through.</summary>
-    private const int MostProxies = 4;
+    private const int MaxProxyDepth = 4;
 
-    private readonly ILookup<string?, RouteDeclaration> _routesVia = graph
-        .Declaration.Routes.Where(r => r.ViaWorkloadId is not null)
-        .ToLookup(r => graph.Find(r.ViaWorkloadId!)?.Id, StringComparer.Ordinal);
+    private readonly ILookup<string?, RouteDeclaration> _routesByProxy = graph
+        .Declaration.Routes.Where(r => r.ProxyWorkloadId is not null)
+        .ToLookup(r => graph.FindComponent(r.ProxyWorkloadId!)?.Id, StringComparer.Ordinal);
 
     private readonly Dictionary<string, RouteDeclaration> _routes = graph
         .Declaration.Routes.DistinctBy(r => r.Id)
         .ToDictionary(r => r.Id, StringComparer.Ordinal);
-    private readonly ILookup<string, RouteDeclaration> _routesOf = graph.Declaration.Routes.ToLookup(
-        r => ObjectOf(r.Id),
+    private readonly ILookup<string, RouteDeclaration> _routesByOwner = graph.Declaration.Routes.ToLookup(
+        r => GetRouteOwnerId(r.Id),
         StringComparer.Ordinal
     );
-    private readonly ServedPorts _ports = new(graph.Declaration);
+    private readonly ContainerPortResolver _ports = new(graph.Declaration);
 
     /// <summary>Pairs a set of requests with the id of the component or route chain that handles them.</summary>
-    private sealed record Way(ProxiedRequest Request, string Id)
+    private sealed record RequestHandling(ProxiedRequest Request, string Id)
     {
-        public (string?, string?) Place => (Request.Host, Request.AskedPath);
+        public (string?, string?) HostAndPath => (Request.Host, Request.OriginalPath);
     }
 
     /// <summary>
     /// Returns the components that serve an exposed route, name or workload: the target itself, or one route for each path that
     /// the proxies behind it distinguish.
     /// </summary>
-    public IEnumerable<Component> From(ExposureDeclaration exposure, Component target)
+    public IEnumerable<Component> GetServingComponents(ExposureDeclaration exposure, Component target)
     {
-        var ways = _routes.TryGetValue(target.Id, out var route)
-            ? Behind(
+        var handlers = _routes.TryGetValue(target.Id, out var route)
+            ? FindHandlersBehind(
                 target,
                 route,
-                _ports.PortsOfRoute(route),
-                ProxiedRequest.Any.Into(route, _routesOf[ObjectOf(route.Id)])!,
+                _ports.GetBackendPorts(route),
+                ProxiedRequest.Any.NarrowToRoute(route, _routesByOwner[GetRouteOwnerId(route.Id)])!,
                 []
             )
-            : At(target.Id, _ports.PortsOfExposure(exposure), ProxiedRequest.Any, []);
-        return ways.Select(w => graph.Find(w.Id)!);
+            : FindHandlersAt(target.Id, _ports.GetExposurePorts(exposure), ProxiedRequest.Any, []);
+        return handlers.Select(w => graph.FindComponent(w.Id)!);
     }
 
     /// <summary>Returns true for an ingress controller, whose routes are themselves public.</summary>
-    public bool HasPublicRoutes(Component proxy) => _routesVia[proxy.Id].Any(r => r.IsPublic);
+    public bool HasPublicRoutes(Component proxy) => _routesByProxy[proxy.Id].Any(r => r.IsPublic);
 
     /// <summary>Returns the handlers behind a route or shared name. Adds a route component for each longer chain.</summary>
-    private IReadOnlyList<Way> Behind(
+    private IReadOnlyList<RequestHandling> FindHandlersBehind(
         Component junction,
         RouteDeclaration? route,
         IReadOnlySet<int>? ports,
         ProxiedRequest request,
-        ImmutableHashSet<string> passed
+        ImmutableHashSet<string> visited
     )
     {
-        var proxy = route?.ViaWorkloadId is { } via ? graph.Find(via)?.Id : null;
-        var sent = route is null ? request : request.SentBy(route);
-        var needs = graph.DependenciesOf(junction.Id).Where(d => d.Targets is not [var only] || only != proxy).ToArray();
-        var ways = needs
+        var proxy = route?.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Id : null;
+        var sent = route is null ? request : request.ApplyPathRewrite(route);
+        var needs = graph.GetDependencies(junction.Id).Where(d => d.Targets is not [var only] || only != proxy).ToArray();
+        var handlersByTarget = needs
             .SelectMany(d => d.Targets)
             .Distinct()
-            .ToDictionary(t => t, t => At(t, ports, sent, passed), StringComparer.Ordinal);
-        var further = ways.SelectMany(w => w.Value.Where(v => v.Id != w.Key)).DistinctBy(w => w.Place).ToArray();
-        var found = further.Select(w => new Way(w.Request, Add(junction, w))).ToList();
-        if (ways.Any(w => w.Value.Any(v => v.Id == w.Key)) || found.Count == 0)
+            .ToDictionary(t => t, t => FindHandlersAt(t, ports, sent, visited), StringComparer.Ordinal);
+        var downstreamHandlers = handlersByTarget
+            .SelectMany(w => w.Value.Where(v => v.Id != w.Key))
+            .DistinctBy(w => w.HostAndPath)
+            .ToArray();
+        var found = downstreamHandlers.Select(w => new RequestHandling(w.Request, AddChainComponent(junction, w))).ToList();
+        if (handlersByTarget.Any(w => w.Value.Any(v => v.Id == w.Key)) || found.Count == 0)
         {
-            found.Insert(0, new Way(request, junction.Id));
+            found.Insert(0, new RequestHandling(request, junction.Id));
         }
 
         return found;
 
-        string Add(Component outer, Way way)
+        string AddChainComponent(Component outer, RequestHandling handler)
         {
-            var chain = ComponentFactory.Virtual(
-                IdOf(outer, way.Request),
-                NameOf(outer, way.Request),
+            var chain = ComponentFactory.CreateVirtual(
+                CreateUniqueChainId(outer, handler.Request),
+                FormatChainName(outer, handler.Request),
                 ComponentKind.Route,
                 null,
                 outer.Evidence
             );
             graph.AddComponent(chain with { ServedBy = outer.ServedBy });
-            foreach (var need in graph.DependenciesOf(outer.Id))
+            foreach (var need in graph.GetDependencies(outer.Id))
             {
                 ImmutableArray<string> targets = needs.Contains(need)
-                    ? [.. need.Targets.Select(t => Next(t, way)).OfType<string>().Distinct()]
+                    ? [.. need.Targets.Select(t => FindNextHop(t, handler)).OfType<string>().Distinct()]
                     : need.Targets;
                 if (targets.Length > 0)
                 {
@@ -106,52 +109,70 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
         }
 
         // If several backends exist, one that lacks the path handles none of these requests.
-        string? Next(string target, Way way) =>
-            (ways[target].FirstOrDefault(w => w.Place == way.Place) ?? ways[target].FirstOrDefault(w => w.Id == target))?.Id;
+        string? FindNextHop(string target, RequestHandling handler) =>
+            (
+                handlersByTarget[target].FirstOrDefault(w => w.HostAndPath == handler.HostAndPath)
+                ?? handlersByTarget[target].FirstOrDefault(w => w.Id == target)
+            )?.Id;
     }
 
     /// <summary>Returns the handlers of the requests that arrive at a component.</summary>
-    private IReadOnlyList<Way> At(string id, IReadOnlySet<int>? ports, ProxiedRequest request, ImmutableHashSet<string> passed)
+    private IReadOnlyList<RequestHandling> FindHandlersAt(
+        string id,
+        IReadOnlySet<int>? ports,
+        ProxiedRequest request,
+        ImmutableHashSet<string> visited
+    )
     {
-        var proxy = OwnEndpoints.WorkloadOf(id);
-        var itself = new Way(request, own.IdOfOwnEndpoints(proxy));
-        if (passed.Contains(proxy) || passed.Count(_routesVia.Contains) == MostProxies)
+        var proxy = ProxyOwnEndpoints.GetWorkloadId(id);
+        var itself = new RequestHandling(request, ownEndpoints.GetOwnEndpointsId(proxy));
+        if (visited.Contains(proxy) || visited.Count(_routesByProxy.Contains) == MaxProxyDepth)
         {
             return [itself];
         }
 
-        if (graph.Find(proxy) is { Kind: ComponentKind.Route } name)
+        if (graph.FindComponent(proxy) is { Kind: ComponentKind.Route } name)
         {
-            return Behind(name, null, ports, request, passed.Add(proxy));
+            return FindHandlersBehind(name, null, ports, request, visited.Add(proxy));
         }
 
-        var routes = _routesVia[proxy]
-            .Where(r => graph.Find(r.Id) is not null && (r.ListenPort is not { } port || ports?.Contains(port) != false))
+        var routes = _routesByProxy[proxy]
+            .Where(r => graph.FindComponent(r.Id) is not null && (r.ListenPort is not { } port || ports?.Contains(port) != false))
             .ToArray();
-        var ways = request
-            .Through(routes)
-            .SelectMany(r => Behind(graph.Find(r.Route.Id)!, r.Route, _ports.PortsOfRoute(r.Route), r.Request, passed.Add(proxy)))
+        var handlers = request
+            .SplitByRoute(routes)
+            .SelectMany(r =>
+                FindHandlersBehind(
+                    graph.FindComponent(r.Route.Id)!,
+                    r.Route,
+                    _ports.GetBackendPorts(r.Route),
+                    r.Request,
+                    visited.Add(proxy)
+                )
+            )
             .ToList();
-        if (ways.Count == 0)
+        if (handlers.Count == 0)
         {
             return [itself];
         }
 
         var servesSomeItself =
-            own.Answer(proxy, ports) && !request.IsTakenBy(routes) && ways.TrueForAll(w => w.Place != itself.Place);
-        return servesSomeItself ? [itself, .. ways] : ways;
+            ownEndpoints.HasOwnEndpoints(proxy, ports)
+            && !request.IsFullyHandledBy(routes)
+            && handlers.TrueForAll(w => w.HostAndPath != itself.HostAndPath);
+        return servesSomeItself ? [itself, .. handlers] : handlers;
     }
 
-    private string IdOf(Component outer, ProxiedRequest request)
+    private string CreateUniqueChainId(Component outer, ProxiedRequest request)
     {
         var host =
             _routes.GetValueOrDefault(outer.Id) is { Host: { } routeHost }
             && !outer.Id.Contains('#' + routeHost, StringComparison.Ordinal)
                 ? null
                 : request.Host;
-        var id = $"{ObjectOf(outer.Id)}#{host}{request.AskedPath}";
+        var id = $"{GetRouteOwnerId(outer.Id)}#{host}{request.OriginalPath}";
         var unique = id;
-        for (var number = 2; graph.Find(unique) is not null; number++)
+        for (var number = 2; graph.FindComponent(unique) is not null; number++)
         {
             unique = $"{id}~{number}";
         }
@@ -159,12 +180,12 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
         return unique;
     }
 
-    private string NameOf(Component outer, ProxiedRequest request) =>
+    private string FormatChainName(Component outer, ProxiedRequest request) =>
         _routes.TryGetValue(outer.Id, out var route)
-            ? RouteEdges.NameOf(graph, route with { Host = request.Host, Path = request.AskedPath })
-            : $"{outer.Name} {request.Host}{request.AskedPath}";
+            ? RouteEdges.FormatRouteName(graph, route with { Host = request.Host, Path = request.OriginalPath })
+            : $"{outer.Name} {request.Host}{request.OriginalPath}";
 
     /// <summary>Returns the id of the Ingress, proxy or other object that a route belongs to.</summary>
-    private static string ObjectOf(string routeId) =>
+    private static string GetRouteOwnerId(string routeId) =>
         routeId.IndexOf('#', StringComparison.Ordinal) is >= 0 and var hash ? routeId[..hash] : routeId;
 }

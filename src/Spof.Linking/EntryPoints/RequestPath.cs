@@ -1,14 +1,14 @@
 namespace Spof.Linking;
 
 /// <summary>Represents the path pattern of an Ingress or proxy route, independent of its wildcard or regex syntax.</summary>
-/// <param name="Start">The literal prefix of all matching paths, without surrounding slashes. Empty if there is none.</param>
-/// <param name="EndsInside">True if the prefix ends in the middle of a segment, as in <c>/api-*</c>.</param>
-/// <param name="TakesAll">True if the pattern matches every path that has the prefix.</param>
-internal sealed record RequestPath(string Start, bool EndsInside, bool TakesAll)
+/// <param name="Prefix">The literal prefix of all matching paths, without surrounding slashes. Empty if there is none.</param>
+/// <param name="EndsMidSegment">True if the prefix ends in the middle of a segment, as in <c>/api-*</c>.</param>
+/// <param name="MatchesAllUnderPrefix">True if the pattern matches every path that has the prefix.</param>
+internal sealed record RequestPath(string Prefix, bool EndsMidSegment, bool MatchesAllUnderPrefix)
 {
-    private const string Wildcards = "{*([\\^$|+?";
+    private const string WildcardCharacters = "{*([\\^$|+?";
 
-    private static readonly RequestPath Some = new("", EndsInside: false, TakesAll: false);
+    private static readonly RequestPath UnknownPattern = new("", EndsMidSegment: false, MatchesAllUnderPrefix: false);
 
     public static RequestPath FromPattern(string? pattern)
     {
@@ -18,20 +18,20 @@ internal sealed record RequestPath(string Start, bool EndsInside, bool TakesAll)
             text = text.TrimStart('~', '*', ' ');
             if (text is not ['^', ..])
             {
-                return Some; // An unanchored regular expression can match anywhere in a path.
+                return UnknownPattern; // An unanchored regular expression can match anywhere in a path.
             }
         }
 
         text = text.TrimStart('^');
-        var end = text.AsSpan().IndexOfAny(Wildcards);
+        var end = text.AsSpan().IndexOfAny(WildcardCharacters);
         if (end < 0)
         {
-            return new RequestPath(text.Trim('/'), EndsInside: false, TakesAll: true);
+            return new RequestPath(text.Trim('/'), EndsMidSegment: false, MatchesAllUnderPrefix: true);
         }
 
         if (text[end] == '|')
         {
-            return Some;
+            return UnknownPattern;
         }
 
         if (end > 0 && (text[end] is '+' or '?' || (text[end] == '*' && text[end - 1] == '.')))
@@ -47,6 +47,6 @@ internal sealed record RequestPath(string Start, bool EndsInside, bool TakesAll)
 
     /// <summary>Returns true if every path that matches the other pattern has this pattern's prefix.</summary>
     public bool Covers(RequestPath other) =>
-        other.Start.StartsWith(Start, StringComparison.OrdinalIgnoreCase)
-        && (EndsInside || Start.Length == 0 || other.Start.Length == Start.Length || other.Start[Start.Length] == '/');
+        other.Prefix.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)
+        && (EndsMidSegment || Prefix.Length == 0 || other.Prefix.Length == Prefix.Length || other.Prefix[Prefix.Length] == '/');
 }

@@ -10,26 +10,28 @@ namespace Spof.Linking;
 internal sealed class RouteIndex<T>
 {
     private const string AnyMethod = "ANY";
-    private const string Hole = "{}";
+    private const string ParameterPlaceholder = "{}";
 
     private readonly IReadOnlyList<T> _groups;
-    private readonly Ending _all = new();
+    private readonly PathSuffixNode _root = new();
 
     /// <summary>Builds the index.</summary>
     /// <param name="groups">The route groups of the called program.</param>
-    /// <param name="routesOf">Returns the routes of a group, each as "METHOD /path".</param>
-    public RouteIndex(IReadOnlyList<T> groups, Func<T, ImmutableArray<string>> routesOf)
+    /// <param name="getRoutes">Returns the routes of a group, each as "METHOD /path".</param>
+    public RouteIndex(IReadOnlyList<T> groups, Func<T, ImmutableArray<string>> getRoutes)
     {
         _groups = groups;
         for (var i = 0; i < groups.Count; i++)
         {
-            foreach (var (method, path) in routesOf(groups[i]).Select(Split))
+            foreach (var (method, path) in getRoutes(groups[i]).Select(ParseRoute))
             {
-                var ending = _all;
+                var node = _root;
                 foreach (var segment in Enumerable.Reverse(path))
                 {
-                    ending = ending.Longer.GetOrNew(segment.Contains('{', StringComparison.Ordinal) ? Hole : segment);
-                    ending.Routes.Add((method, i));
+                    node = node.Children.GetOrAddNew(
+                        segment.Contains('{', StringComparison.Ordinal) ? ParameterPlaceholder : segment
+                    );
+                    node.Routes.Add((method, i));
                 }
             }
         }
@@ -37,22 +39,23 @@ internal sealed class RouteIndex<T>
 
     /// <summary>Returns the groups whose routes share the most literal segments with a call. Empty if no route matches.</summary>
     /// <param name="called">The method and path in the caller's code, or null if they are unknown.</param>
-    public ImmutableArray<T> GroupsFor(string? called)
+    public ImmutableArray<T> FindMatchingGroups(string? called)
     {
-        var (method, path) = Split(called ?? "");
-        List<(Ending Ending, int Words)> fitting = [(_all, 0)];
+        var (method, path) = ParseRoute(called ?? "");
+        List<(PathSuffixNode Ending, int Words)> matches = [(_root, 0)];
         foreach (var segment in Enumerable.Reverse(path))
         {
-            fitting =
+            matches =
             [
-                .. fitting.SelectMany(f =>
-                    Longer(f.Ending, Hole, f.Words).Concat(segment == Hole ? [] : Longer(f.Ending, segment, f.Words + 1))
+                .. matches.SelectMany(f =>
+                    MatchPrecedingSegment(f.Ending, ParameterPlaceholder, f.Words)
+                        .Concat(segment == ParameterPlaceholder ? [] : MatchPrecedingSegment(f.Ending, segment, f.Words + 1))
                 ),
             ];
         }
 
         var best = (
-            from one in fitting
+            from one in matches
             where one.Words > 0
             from route in one.Ending.Routes
             where route.Method == AnyMethod || route.Method == method
@@ -61,20 +64,23 @@ internal sealed class RouteIndex<T>
         return best is null ? [] : [.. best.Distinct().Order().Select(i => _groups[i])];
     }
 
-    private static IEnumerable<(Ending, int)> Longer(Ending ending, string segment, int words) =>
-        ending.Longer.TryGetValue(segment, out var longer) ? [(longer, words)] : [];
+    private static IEnumerable<(PathSuffixNode, int)> MatchPrecedingSegment(
+        PathSuffixNode node,
+        string segment,
+        int literalCount
+    ) => node.Children.TryGetValue(segment, out var longer) ? [(longer, literalCount)] : [];
 
-    private static (string Method, string[] Path) Split(string route)
+    private static (string Method, string[] Path) ParseRoute(string route)
     {
         var parts = route.Split(' ', 2);
         return (parts[0], parts.Length == 1 ? [] : parts[1].Split('/', StringSplitOptions.RemoveEmptyEntries));
     }
 
     /// <summary>Represents a path suffix in the trie of reversed paths.</summary>
-    private sealed class Ending
+    private sealed class PathSuffixNode
     {
         /// <summary>The longer suffixes, by the segment that precedes this suffix.</summary>
-        public Dictionary<string, Ending> Longer { get; } = new(StringComparer.OrdinalIgnoreCase);
+        public Dictionary<string, PathSuffixNode> Children { get; } = new(StringComparer.OrdinalIgnoreCase);
 
         /// <summary>The HTTP method and group index of each route that ends with this suffix.</summary>
         public HashSet<(string Method, int Group)> Routes { get; } = [];

@@ -8,39 +8,39 @@ namespace Spof.Linking;
 internal static class SourceGroups
 {
     /// <summary>Returns each source group with its members in graph order. Ignores startup-only dependencies.</summary>
-    public static IReadOnlyList<IReadOnlyList<Component>> GroupsWithoutCallers(TargetGraph graph)
+    public static IReadOnlyList<IReadOnlyList<Component>> FindGroupsWithoutCallers(TargetGraph graph)
     {
         var components = graph.Components.ToArray();
-        var numbers = components.Select((c, i) => (c.Id, i)).ToDictionary(c => c.Id, c => c.i, StringComparer.Ordinal);
-        var needs = components.Select(_ => new List<int>()).ToArray();
-        var users = components.Select(_ => new List<int>()).ToArray();
-        foreach (var dependency in graph.Dependencies.Where(d => d.Phase != Phase.Startup && numbers.ContainsKey(d.From)))
+        var indexById = components.Select((c, i) => (c.Id, i)).ToDictionary(c => c.Id, c => c.i, StringComparer.Ordinal);
+        var successors = components.Select(_ => new List<int>()).ToArray();
+        var predecessors = components.Select(_ => new List<int>()).ToArray();
+        foreach (var dependency in graph.Dependencies.Where(d => d.Phase != UsagePhases.Startup && indexById.ContainsKey(d.From)))
         {
-            foreach (var target in dependency.Targets.Select(graph.Find).OfType<Component>())
+            foreach (var target in dependency.Targets.Select(graph.FindComponent).OfType<Component>())
             {
-                needs[numbers[dependency.From]].Add(numbers[target.Id]);
-                users[numbers[target.Id]].Add(numbers[dependency.From]);
+                successors[indexById[dependency.From]].Add(indexById[target.Id]);
+                predecessors[indexById[target.Id]].Add(indexById[dependency.From]);
             }
         }
 
         var groups = new List<IReadOnlyList<Component>>();
         var seen = new bool[components.Length];
-        foreach (var start in FinishOrder(needs).AsEnumerable().Reverse().Where(c => !seen[c]))
+        foreach (var start in GetPostOrder(successors).AsEnumerable().Reverse().Where(c => !seen[c]))
         {
-            Mark(needs, start, seen);
-            groups.Add([.. Reaching(users, start).Select(i => components[i])]);
+            MarkReachable(successors, start, seen);
+            groups.Add([.. GetNodesThatReach(predecessors, start).Select(i => components[i])]);
         }
 
         return groups;
     }
 
     /// <summary>Returns the node indexes in depth-first post-order.</summary>
-    private static List<int> FinishOrder(List<int>[] needs)
+    private static List<int> GetPostOrder(List<int>[] successors)
     {
-        var order = new List<int>(needs.Length);
-        var seen = new bool[needs.Length];
-        var open = new Stack<(int Component, int Next)>();
-        for (var root = 0; root < needs.Length; root++)
+        var order = new List<int>(successors.Length);
+        var seen = new bool[successors.Length];
+        var pending = new Stack<(int Component, int Next)>();
+        for (var root = 0; root < successors.Length; root++)
         {
             if (seen[root])
             {
@@ -48,21 +48,21 @@ internal static class SourceGroups
             }
 
             seen[root] = true;
-            open.Push((root, 0));
-            while (open.TryPop(out var at))
+            pending.Push((root, 0));
+            while (pending.TryPop(out var frame))
             {
-                if (at.Next == needs[at.Component].Count)
+                if (frame.Next == successors[frame.Component].Count)
                 {
-                    order.Add(at.Component);
+                    order.Add(frame.Component);
                     continue;
                 }
 
-                open.Push((at.Component, at.Next + 1));
-                var next = needs[at.Component][at.Next];
+                pending.Push((frame.Component, frame.Next + 1));
+                var next = successors[frame.Component][frame.Next];
                 if (!seen[next])
                 {
                     seen[next] = true;
-                    open.Push((next, 0));
+                    pending.Push((next, 0));
                 }
             }
         }
@@ -70,29 +70,29 @@ internal static class SourceGroups
         return order;
     }
 
-    private static void Mark(List<int>[] needs, int start, bool[] seen)
+    private static void MarkReachable(List<int>[] successors, int start, bool[] seen)
     {
-        var open = new Stack<int>([start]);
+        var pending = new Stack<int>([start]);
         seen[start] = true;
-        while (open.TryPop(out var at))
+        while (pending.TryPop(out var node))
         {
-            foreach (var next in needs[at].Where(n => !seen[n]))
+            foreach (var next in successors[node].Where(n => !seen[n]))
             {
                 seen[next] = true;
-                open.Push(next);
+                pending.Push(next);
             }
         }
     }
 
-    private static SortedSet<int> Reaching(List<int>[] users, int start)
+    private static SortedSet<int> GetNodesThatReach(List<int>[] predecessors, int start)
     {
         var members = new SortedSet<int> { start };
-        var open = new Stack<int>(members);
-        while (open.TryPop(out var at))
+        var pending = new Stack<int>(members);
+        while (pending.TryPop(out var node))
         {
-            foreach (var user in users[at].Where(members.Add))
+            foreach (var predecessor in predecessors[node].Where(members.Add))
             {
-                open.Push(user);
+                pending.Push(predecessor);
             }
         }
 

@@ -1,18 +1,18 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Finds the routes that use each unresolved address. While <see cref="RouteGroups"/> splits the programs, each such call is an
+/// Finds the routes that use each unresolved address. While <see cref="RouteGroupSplitter"/> splits the programs, each such call is an
 /// edge to a placeholder, so that it is assigned to routes like any other dependency.
 /// </summary>
 internal sealed class UnresolvedCalls
 {
     private readonly TargetGraph _graph;
-    private readonly Dictionary<string, UnlinkedKey> _placeholders = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, UnlinkedEndpointKey> _placeholders = new(StringComparer.Ordinal);
 
     private UnresolvedCalls(TargetGraph graph) => _graph = graph;
 
     /// <summary>Adds an edge for each client whose address is unresolved.</summary>
-    public static UnresolvedCalls AddEdges(TargetGraph graph)
+    public static UnresolvedCalls AddPlaceholderEdges(TargetGraph graph)
     {
         var calls = new UnresolvedCalls(graph);
         foreach (var clients in graph.GetUnlinkedClients().GroupBy(c => c.Key, c => c.Client))
@@ -26,8 +26,8 @@ internal sealed class UnresolvedCalls
                     {
                         From = clients.Key.From,
                         Targets = [placeholder],
-                        Code = [client.Id],
-                        Strength = client.AlternativeTo.IsEmpty ? CodeEdges.GetStrength(client) : Strength.Soft,
+                        CodeDependencyIds = [client.Id],
+                        Strength = client.AlternativeTo.IsEmpty ? CodeEdges.GetStrength(client) : DependencyStrength.Soft,
                         Phase = client.Phase,
                     }
                 );
@@ -47,7 +47,7 @@ internal sealed class UnresolvedCalls
 
         foreach (var edges in _graph.Dependencies.Where(IsPlaceholder).GroupBy(d => d.Targets[0]))
         {
-            _graph.SetUses(
+            _graph.SetUnlinkedEndpointUses(
                 _placeholders[edges.Key],
                 [.. edges.Select(d => new EndpointUse(d.From, d.Strength, d.Phase)).Distinct()]
             );

@@ -6,11 +6,11 @@ internal static class FileOwners
     /// <summary>Returns the repository with its most common owner and the files that have a different owner.</summary>
     /// <param name="repository">The repository without owners.</param>
     /// <param name="system">The model that was read from the repository.</param>
-    /// <param name="ownerOf">Returns the owner of a path, or null if it has none.</param>
-    public static SourceRepository Describe(SourceRepository repository, SystemModel system, Func<string, string?> ownerOf)
+    /// <param name="getOwner">Returns the owner of a path, or null if it has none.</param>
+    public static SourceRepository AssignOwners(SourceRepository repository, SystemModel system, Func<string, string?> getOwner)
     {
         var evidence = system
-            .JudgedTargets.SelectMany(t =>
+            .AnalyzedTargets.SelectMany(t =>
                 t.Components.SelectMany(c => c.Evidence)
                     .Concat(t.Dependencies.SelectMany(d => d.Evidence))
                     .Concat(t.EntryPoints.SelectMany(e => e.Evidence))
@@ -27,8 +27,8 @@ internal static class FileOwners
             .Select(e => e.At.Path)
             .Concat(system.Inputs.Select(i => i.Path))
             .Concat(system.Projects.SelectMany(p => p.Configuration).Select(f => f.Path));
-        var owners = paths.Distinct().ToDictionary(path => path, path => ownerOf(path) ?? "", StringComparer.Ordinal);
-        var most = owners
+        var owners = paths.Distinct().ToDictionary(path => path, path => getOwner(path) ?? "", StringComparer.Ordinal);
+        var mostCommonOwner = owners
             .Values.CountBy(owner => owner)
             .OrderByDescending(o => o.Value)
             .ThenBy(o => o.Key, StringComparer.Ordinal)
@@ -36,8 +36,8 @@ internal static class FileOwners
             .FirstOrDefault("");
         return repository with
         {
-            Owner = most.Length == 0 ? null : most,
-            FileOwners = owners.Where(o => o.Value != most).ToImmutableSortedDictionary(StringComparer.Ordinal),
+            Owner = mostCommonOwner.Length == 0 ? null : mostCommonOwner,
+            FileOwners = owners.Where(o => o.Value != mostCommonOwner).ToImmutableSortedDictionary(StringComparer.Ordinal),
         };
     }
 }

@@ -4,35 +4,37 @@ namespace Spof.Linking;
 public static class FragmentMerge
 {
     /// <summary>The id of the only target of a merged system.</summary>
-    public const string Target = "merged";
+    public const string MergedTargetId = "merged";
 
     /// <summary>Merges fragments into one system model.</summary>
     /// <param name="fragments">One fragment per repository.</param>
     /// <param name="settings">The settings from <c>org.yml</c>.</param>
-    /// <param name="asked">The names of the repositories whose entry points are analyzed, or null for all.</param>
+    /// <param name="analyzedRepositories">The names of the repositories whose entry points are analyzed, or null for all.</param>
     /// <returns>The merged system. It has one target, or none if no fragment has a target.</returns>
     public static SystemModel Merge(
-        IEnumerable<Fragment> fragments,
+        IEnumerable<RepositoryFragment> fragments,
         OrganizationSettings settings,
-        IReadOnlySet<string>? asked = null
+        IReadOnlySet<string>? analyzedRepositories = null
     )
     {
-        Fragment[] all = [.. fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)];
+        RepositoryFragment[] all = [.. fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)];
         SystemModel[] systems = [.. all.Select(f => f.Body.System)];
         var providers = new ProviderIndex([.. all.Select(f => (f.Head.Repository, f.Body.Provides))], settings);
-        var scales = new ScaleJoins(providers, all);
-        var target = systems.All(s => s.Targets.IsEmpty) ? null : new MergedGraph(all, providers, scales).Join(asked);
+        var scales = new CrossRepositoryAutoscalers(providers, all);
+        var target = systems.All(s => s.Targets.IsEmpty)
+            ? null
+            : new MergedGraphBuilder(all, providers, scales).Build(analyzedRepositories);
 
         // A repository that could not be read reduces coverage as much as an average repository contributes.
         var weight = target is null
             ? 1
             : Math.Max(1, (target.Coverage.Endpoints + target.Coverage.Values) / all.Count(f => f.Head.Error is null));
-        var gaps = all.SelectMany(f => f.Head.Error is null ? f.Body.System.Gaps : [NotRead(f.Head, weight)])
-            .Where(g => g.Subject != GapSubject.ScaleTarget || !scales.Applied.Contains(g.At));
-        var unmatchedRules = asked is null ? providers.Unmatched : [];
+        var gaps = all.SelectMany(f => f.Head.Error is null ? f.Body.System.Gaps : [CreateUnreadRepositoryGap(f.Head, weight)])
+            .Where(g => g.Subject != GapSubject.ScaleTarget || !scales.AppliedPositions.Contains(g.At));
+        var unmatchedRules = analyzedRepositories is null ? providers.UnmatchedRuleRemarks : [];
         return new SystemModel
         {
-            Name = settings.System ?? "the system",
+            Name = settings.SystemName ?? "the system",
             Environment = string.Join(
                 ", ",
                 systems.Select(s => s.Environment).Where(e => e.Length > 0).Distinct().Order(StringComparer.Ordinal)
@@ -46,7 +48,8 @@ public static class FragmentMerge
             Projects = [.. systems.SelectMany(s => s.Projects)],
             CodeFindings =
             [
-                .. all.Where(f => asked?.Contains(f.Head.Repository) != false).SelectMany(f => f.Body.System.CodeFindings),
+                .. all.Where(f => analyzedRepositories?.Contains(f.Head.Repository) != false)
+                    .SelectMany(f => f.Body.System.CodeFindings),
             ],
         };
     }
@@ -59,17 +62,20 @@ public static class FragmentMerge
     /// <c>Affected</c> holds the changed repositories and their transitive dependents. <c>Needed</c> holds those and their
     /// transitive dependencies.
     /// </returns>
-    public static (IReadOnlySet<string> Affected, IReadOnlySet<string> Needed) Around(
-        IReadOnlyCollection<FragmentHead> heads,
+    public static (IReadOnlySet<string> Affected, IReadOnlySet<string> Needed) FindAffectedRepositories(
+        IReadOnlyCollection<FragmentHeader> heads,
         IEnumerable<string> changed,
         OrganizationSettings settings
     )
     {
-        var somewhere = new Evidence(EvidenceLayer.Manifest, new("", 1), "");
+        var placeholderEvidence = new Evidence(EvidenceLayer.Manifest, new("", 1), "");
         var providers = new ProviderIndex(
             [
                 .. heads.Select(h =>
-                    (h.Repository, ImmutableArray.CreateRange(h.Provides, p => new SharedName(p.Kind, p.Name, "", somewhere)))
+                    (
+                        h.Repository,
+                        ImmutableArray.CreateRange(h.Provides, p => new SharedName(p.Kind, p.Name, "", placeholderEvidence))
+                    )
                 ),
             ],
             settings
@@ -78,12 +84,14 @@ public static class FragmentMerge
         foreach (var head in heads)
         {
             // Code that runs in another repository resolves its short host names there.
-            var isShared = head.Provides.Any(p => p.Kind is NameKind.Image or NameKind.Package);
+            var isShared = head.Provides.Any(p => p.Kind is SharedNameKind.Image or SharedNameKind.Package);
             foreach (var need in head.Needs)
             {
                 var found =
-                    isShared && need.Kind == NameKind.Host && !need.Name.Contains('.') ? providers.Namesakes(need.Name) : [];
-                foreach (var provider in found.Concat(providers.Possible(head.Repository, need)))
+                    isShared && need.Kind == SharedNameKind.Host && !need.Name.Contains('.')
+                        ? providers.FindHostsWithSameFirstLabel(need.Name)
+                        : [];
+                foreach (var provider in found.Concat(providers.FindPossibleProviders(head.Repository, need)))
                 {
                     edges.Add((head.Repository, provider.Repository));
                 }
@@ -91,11 +99,11 @@ public static class FragmentMerge
         }
 
         var (needs, neededBy) = (edges.ToLookup(e => e.From, e => e.To), edges.ToLookup(e => e.To, e => e.From));
-        var affected = ReachedComponents.Follow(changed, name => neededBy[name]);
-        return (affected, ReachedComponents.Follow(affected, name => needs[name]));
+        var affected = ComponentReachability.GetTransitiveClosure(changed, name => neededBy[name]);
+        return (affected, ComponentReachability.GetTransitiveClosure(affected, name => needs[name]));
     }
 
-    private static Gap NotRead(FragmentHead head, int weight) =>
+    private static Gap CreateUnreadRepositoryGap(FragmentHeader head, int weight) =>
         new(new(head.Repository, 1), $"The repository was not read: {head.Error!.TrimEnd('.')}.", GapKind.Error)
         {
             Subject = GapSubject.Repository,

@@ -12,41 +12,49 @@ internal static class ExternalHosts
     public static string? GetOrAdd(TargetGraph graph, EndpointAddress address, string? technology, Evidence at)
     {
         var id = "host:" + address.Host;
-        if (graph.Find(id) is not null)
+        if (graph.FindComponent(id) is not null)
         {
             return id;
         }
 
-        var verdict = HostClassifier.Classify(address.Host, HostContext.Empty);
-        var isName = verdict.Class is HostClass.SingleLabel or HostClass.KubernetesService;
+        var classification = HostClassifier.Classify(address.Host, HostClassifierOptions.Empty);
+        var isName = classification.Class is HostClass.SingleLabel or HostClass.KubernetesService;
         var known =
             isName && graph.Declaration.Kind == TargetKind.Code
-                ? KindOf(address, technology)
-                : KindOf(address, technology, verdict.Class);
+                ? InferComponentKind(address, technology)
+                : InferComponentKind(address, technology, classification.Class);
         if (known is not { } kind)
         {
             return null;
         }
 
-        AddHost(graph, address, technology, at, kind, verdict);
+        AddHost(graph, address, technology, at, kind, classification);
         return id;
     }
 
     /// <summary>Returns the id of the component for a host that the user declares, adding it regardless of its name.</summary>
-    public static string GetOrAddStated(TargetGraph graph, string host, Evidence at)
+    public static string GetOrAddUserDeclared(TargetGraph graph, string host, Evidence at)
     {
         var id = "host:" + host;
-        if (graph.Find(id) is null)
+        if (graph.FindComponent(id) is null)
         {
             var address = new EndpointAddress(host);
-            var verdict = HostClassifier.Classify(host, HostContext.Empty);
-            AddHost(graph, address, null, at, KindOf(address, null, verdict.Class) ?? ComponentKind.ThirdParty, verdict);
+            var classification = HostClassifier.Classify(host, HostClassifierOptions.Empty);
+            AddHost(
+                graph,
+                address,
+                null,
+                at,
+                InferComponentKind(address, null, classification.Class) ?? ComponentKind.ThirdParty,
+                classification
+            );
         }
 
         return id;
     }
 
-    public static bool IsTelemetry(string host) => HostClassifier.Classify(host, HostContext.Empty).Category == "telemetry";
+    public static bool IsTelemetry(string host) =>
+        HostClassifier.Classify(host, HostClassifierOptions.Empty).Category == "telemetry";
 
     private static void AddHost(
         TargetGraph graph,
@@ -54,18 +62,18 @@ internal static class ExternalHosts
         string? technology,
         Evidence at,
         ComponentKind kind,
-        HostVerdict verdict
+        HostClassification classification
     )
     {
-        var words = technology is { } t ? ComponentKinds.OfClient(t)?.Technology : null;
-        var spoken = KindOf(address, technology);
+        var clientProduct = technology is { } t ? ComponentClassifier.ClassifyByClientLibrary(t)?.Technology : null;
+        var inferredKind = InferComponentKind(address, technology);
         var isOwn = graph.OwnDomains.Contains(address.Host);
         if (isOwn && kind == ComponentKind.ThirdParty)
         {
-            kind = spoken == ComponentKind.ThirdParty ? ComponentKind.Workload : spoken;
+            kind = inferredKind == ComponentKind.ThirdParty ? ComponentKind.Workload : inferredKind;
         }
 
-        var why = (kind, verdict.Class) switch
+        var unknownReason = (kind, classification.Class) switch
         {
             (ComponentKind.ThirdParty, _) => null,
             (_, HostClass.CloudManaged) =>
@@ -74,16 +82,16 @@ internal static class ExternalHosts
             _ => $"the scanned files do not show what runs behind '{address.Host}'",
         };
         graph.AddComponent(
-            ComponentFactory.External(address, kind, words ?? verdict.Category, why, at) with
+            ComponentFactory.CreateExternalHost(address, kind, clientProduct ?? classification.Category, unknownReason, at) with
             {
-                StoreBehind = kind == ComponentKind.ThirdParty && spoken.IsStore() ? spoken : null,
+                StoreBehind = kind == ComponentKind.ThirdParty && inferredKind.IsStore() ? inferredKind : null,
                 IsInOwnDomain = isOwn,
             }
         );
     }
 
     /// <summary>Infers the kind of component behind a host. Returns null for a host that is never a dependency.</summary>
-    private static ComponentKind? KindOf(EndpointAddress address, string? technology, HostClass host) =>
+    private static ComponentKind? InferComponentKind(EndpointAddress address, string? technology, HostClass host) =>
         host switch
         {
             HostClass.Saas or HostClass.PublicName or HostClass.PublicIp => ComponentKind.ThirdParty,
@@ -92,18 +100,20 @@ internal static class ExternalHosts
             or HostClass.Internal
             or HostClass.PrivateName
             or HostClass.Own
-            or HostClass.Consul => KindOf(address, technology),
+            or HostClass.Consul => InferComponentKind(address, technology),
             _ => null,
         };
 
     /// <summary>Infers the kind of component behind an address from the client technology, then from the port.</summary>
-    public static ComponentKind KindOf(EndpointAddress address, string? technology)
+    public static ComponentKind InferComponentKind(EndpointAddress address, string? technology)
     {
-        if (technology is not null && ComponentKinds.OfClient(technology) is { } byClient)
+        if (technology is not null && ComponentClassifier.ClassifyByClientLibrary(technology) is { } byClient)
         {
             return byClient.Kind;
         }
 
-        return address.Port is { } port && ComponentKinds.OfPort(port) is { } byPort ? byPort.Kind : ComponentKind.Workload;
+        return address.Port is { } port && ComponentClassifier.ClassifyByPort(port) is { } byPort
+            ? byPort.Kind
+            : ComponentKind.Workload;
     }
 }

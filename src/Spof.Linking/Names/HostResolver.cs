@@ -7,16 +7,16 @@ internal sealed class HostResolver
 {
     private readonly TargetGraph _graph;
     private readonly Dictionary<(string Scope, string Name), string> _byName = [];
-    private readonly Dictionary<string, string> _absolute = new(StringComparer.OrdinalIgnoreCase);
-    private readonly Dictionary<string, Access> _serves = new(StringComparer.Ordinal);
-    private readonly Dictionary<(string Scope, string Name), NameDeclaration> _withListedPorts = [];
+    private readonly Dictionary<string, string> _byQualifiedName = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, AccessModes> _accessByName = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Scope, string Name), HostNameDeclaration> _servicesWithListedPorts = [];
     private readonly HashSet<string> _scopes = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The host patterns in which '*' stands for a cloud-generated part, by their first label.</summary>
     private readonly ILookup<string, string> _patterns;
 
     /// <summary>The aliases of other names that have not been resolved yet.</summary>
-    private readonly Dictionary<(string Scope, string Name), NameDeclaration> _aliases = [];
+    private readonly Dictionary<(string Scope, string Name), HostNameDeclaration> _pendingAliases = [];
 
     public HostResolver(TargetGraph graph)
     {
@@ -30,22 +30,22 @@ internal sealed class HostResolver
             _scopes.Add(name.Scope);
             if (name.HasOnlyListedPorts)
             {
-                _withListedPorts.TryAdd(Key(name.Scope, name.Name), name);
+                _servicesWithListedPorts.TryAdd(CreateKey(name.Scope, name.Name), name);
             }
 
-            if (name is { External: not null, WorkloadIds.IsEmpty: true })
+            if (name is { ExternalAddress: not null, WorkloadIds.IsEmpty: true })
             {
-                _aliases.TryAdd(Key(name.Scope, name.Name), name);
+                _pendingAliases.TryAdd(CreateKey(name.Scope, name.Name), name);
             }
-            else if (TargetOf(name) is { } id)
+            else if (GetOrAddNameTarget(name) is { } id)
             {
                 Register(name, id);
             }
         }
 
-        foreach (var (scope, name) in _aliases.Keys.ToArray())
+        foreach (var (scope, name) in _pendingAliases.Keys.ToArray())
         {
-            Lookup(scope, name);
+            ResolveName(scope, name);
         }
     }
 
@@ -53,8 +53,8 @@ internal sealed class HostResolver
     public string? Find(string host, string scope)
     {
         if (
-            _byName.TryGetValue(Key(scope, Spof.Text.HostText.WithoutEndpointName(host)), out var id)
-            || _absolute.TryGetValue(host, out id)
+            _byName.TryGetValue(CreateKey(scope, Spof.Text.HostPortParser.RemoveEndpointName(host)), out var id)
+            || _byQualifiedName.TryGetValue(host, out id)
         )
         {
             return id;
@@ -67,7 +67,7 @@ internal sealed class HostResolver
             { } pattern
         )
         {
-            return _absolute.GetValueOrDefault(pattern);
+            return _byQualifiedName.GetValueOrDefault(pattern);
         }
 
         if ((_graph.Declaration.Platform ?? _graph.Declaration.Kind) != TargetKind.Kubernetes)
@@ -78,20 +78,20 @@ internal sealed class HostResolver
         var parts = WithoutClusterDomain(host).Split('.');
         return parts.Length switch
         {
-            1 => Lookup(scope, parts[0]),
-            2 => Lookup(parts[1], parts[0]) ?? PodOf(scope, parts[1], parts[0]),
-            3 => PodOf(parts[2], parts[1], parts[0]),
+            1 => ResolveName(scope, parts[0]),
+            2 => ResolveName(parts[1], parts[0]) ?? ResolvePodName(scope, parts[1], parts[0]),
+            3 => ResolvePodName(parts[2], parts[1], parts[0]),
             _ => null,
         };
     }
 
     /// <summary>Returns the Service that the address names if it does not forward the address's port; otherwise null.</summary>
-    public NameDeclaration? FindServiceWithoutPort(EndpointAddress address, string scope)
+    public HostNameDeclaration? FindServiceWithoutPort(EndpointAddress address, string scope)
     {
         var service = WithoutClusterDomain(address.Host).Split('.') switch
         {
-            [var name] => _withListedPorts.GetValueOrDefault(Key(scope, name)),
-            [var name, var ns] => _withListedPorts.GetValueOrDefault(Key(ns, name)),
+            [var name] => _servicesWithListedPorts.GetValueOrDefault(CreateKey(scope, name)),
+            [var name, var ns] => _servicesWithListedPorts.GetValueOrDefault(CreateKey(ns, name)),
             _ => null,
         };
         return address.Port is { } port && service?.Ports.All(p => p.Port != port) == true ? service : null;
@@ -99,7 +99,7 @@ internal sealed class HostResolver
 
     /// <summary>Removes the cluster domain, so that <c>orders.shop.svc.cluster.local</c> becomes <c>orders.shop</c>.</summary>
     public static string WithoutClusterDomain(string host) =>
-        Strip(Strip(Strip(host, ".svc.cluster.local"), ".svc.cluster"), ".svc");
+        RemoveSuffix(RemoveSuffix(RemoveSuffix(host, ".svc.cluster.local"), ".svc.cluster"), ".svc");
 
     /// <summary>Returns true if the host could be internal to this target: it has no dots or uses the platform's DNS.</summary>
     public bool IsPlatformName(string host) =>
@@ -111,60 +111,60 @@ internal sealed class HostResolver
     /// <summary>
     /// Returns the access that a host name provides to a replicated store. For example, "-ro" names are read-only.
     /// </summary>
-    public Access Serves(string host, string scope) =>
-        _serves.TryGetValue(scope.ToLowerInvariant() + "/" + host.Split('.')[0].ToLowerInvariant(), out var access)
+    public AccessModes GetProvidedAccess(string host, string scope) =>
+        _accessByName.TryGetValue(scope.ToLowerInvariant() + "/" + host.Split('.')[0].ToLowerInvariant(), out var access)
             ? access
-            : Access.Both;
+            : AccessModes.Both;
 
-    private static (string Scope, string Name) Key(string scope, string name) =>
+    private static (string Scope, string Name) CreateKey(string scope, string name) =>
         (scope.ToLowerInvariant(), name.ToLowerInvariant());
 
-    private void Register(NameDeclaration name, string id)
+    private void Register(HostNameDeclaration name, string id)
     {
         var scope = name.Scope.ToLowerInvariant();
-        _byName.TryAdd(Key(scope, name.Name), id);
+        _byName.TryAdd(CreateKey(scope, name.Name), id);
         foreach (var other in name.OtherNames)
         {
             if (other.Contains('.', StringComparison.Ordinal))
             {
-                _absolute.TryAdd(other, id);
+                _byQualifiedName.TryAdd(other, id);
             }
             else
             {
-                _byName.TryAdd(Key(scope, other), id);
+                _byName.TryAdd(CreateKey(scope, other), id);
             }
         }
 
-        if (name.Serves != Access.Both)
+        if (name.ServedAccess != AccessModes.Both)
         {
-            _serves[scope + "/" + name.Name.ToLowerInvariant()] = name.Serves;
+            _accessByName[scope + "/" + name.Name.ToLowerInvariant()] = name.ServedAccess;
         }
     }
 
     /// <summary>Returns the id of the only workload behind a name, or of a new component that needs any one of several.</summary>
-    private string? TargetOf(NameDeclaration name)
+    private string? GetOrAddNameTarget(HostNameDeclaration name)
     {
-        var behind = name.WorkloadIds.Select(w => _graph.Find(w)).OfType<Component>().DistinctBy(c => c.Id).ToArray();
-        if (behind is [var only])
+        var workloads = name.WorkloadIds.Select(w => _graph.FindComponent(w)).OfType<Component>().DistinctBy(c => c.Id).ToArray();
+        if (workloads is [var only])
         {
             _graph.AddAlias(name.Id, only.Id);
             return only.Id;
         }
 
-        if (behind.Length > 1)
+        if (workloads.Length > 1)
         {
-            if (_graph.Find(name.Id) is null)
+            if (_graph.FindComponent(name.Id) is null)
             {
                 _graph.AddComponent(
-                    ComponentFactory.Virtual(name.Id, name.Name, ComponentKind.Route, behind[0].Technology, [name.At])
+                    ComponentFactory.CreateVirtual(name.Id, name.Name, ComponentKind.Route, workloads[0].Technology, [name.At])
                 );
                 _graph.AddDependency(
                     new Dependency
                     {
                         From = name.Id,
-                        Targets = [.. behind.Select(c => c.Id)],
-                        Strength = Strength.Hard,
-                        Evidence = [name.At with { How = Certainty.Resolved }],
+                        Targets = [.. workloads.Select(c => c.Id)],
+                        Strength = DependencyStrength.Hard,
+                        Evidence = [name.At with { How = EvidenceCertainty.Resolved }],
                     }
                 );
             }
@@ -175,9 +175,9 @@ internal sealed class HostResolver
         return null;
     }
 
-    private string? Lookup(string scope, string name)
+    private string? ResolveName(string scope, string name)
     {
-        var key = Key(scope, name);
+        var key = CreateKey(scope, name);
         if (_byName.TryGetValue(key, out var id))
         {
             return id;
@@ -185,11 +185,11 @@ internal sealed class HostResolver
 
         // Remove an alias before following it, so that a circular alias resolves to null.
         if (
-            !_aliases.Remove(key, out var alias)
+            !_pendingAliases.Remove(key, out var alias)
             || (
-                Find(alias.External!.Host, alias.Scope)
-                ?? _graph.Ends?.Need(alias.External, new(alias.Id, alias.Scope), alias.At)
-                ?? ExternalHosts.GetOrAdd(_graph, alias.External, null, alias.At)
+                Find(alias.ExternalAddress!.Host, alias.Scope)
+                ?? _graph.ExternalConnections?.GetOrAddRequiredHost(alias.ExternalAddress, new(alias.Id, alias.Scope), alias.At)
+                ?? ExternalHosts.GetOrAdd(_graph, alias.ExternalAddress, null, alias.At)
             )
                 is not { } target
         )
@@ -205,9 +205,11 @@ internal sealed class HostResolver
     /// <summary>
     /// Resolves a StatefulSet pod name, such as <c>orders-db-0.orders-db</c>, to the component behind its Service.
     /// </summary>
-    private string? PodOf(string scope, string service, string pod) =>
-        pod.LastIndexOf('-') is > 0 and var dash && int.TryParse(pod.AsSpan(dash + 1), out _) ? Lookup(scope, service) : null;
+    private string? ResolvePodName(string scope, string service, string pod) =>
+        pod.LastIndexOf('-') is > 0 and var dash && int.TryParse(pod.AsSpan(dash + 1), out _)
+            ? ResolveName(scope, service)
+            : null;
 
-    private static string Strip(string host, string suffix) =>
+    private static string RemoveSuffix(string host, string suffix) =>
         host.EndsWith(suffix, StringComparison.OrdinalIgnoreCase) ? host[..^suffix.Length] : host;
 }

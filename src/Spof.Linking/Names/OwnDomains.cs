@@ -5,13 +5,13 @@ namespace Spof.Linking;
 /// <summary>Represents the user's DNS domains: those that the repository serves, and <c>spof.internal_domains</c>.</summary>
 internal sealed class OwnDomains
 {
-    private readonly HashSet<string> _served;
-    private readonly HostContext _stated;
+    private readonly HashSet<string> _servedDomains;
+    private readonly HostClassifierOptions _configuredDomains;
 
-    private OwnDomains(IEnumerable<string> served, IReadOnlyList<string> stated)
+    private OwnDomains(IEnumerable<string> served, IReadOnlyList<string> configured)
     {
-        _served = new(served, StringComparer.Ordinal);
-        _stated = new(stated, [], []);
+        _servedDomains = new(served, StringComparer.Ordinal);
+        _configuredDomains = new(configured, [], []);
     }
 
     /// <summary>An instance that contains no domains.</summary>
@@ -30,7 +30,7 @@ internal sealed class OwnDomains
             .Targets.SelectMany(target => target.CustomDomains)
             .Select(domain => (domain.Host, domain.At))
             .Concat(routeHosts)
-            .Where(declared => SideFolders.PurposeOf(declared.At.Path) is Purpose.Product or Purpose.Tool)
+            .Where(declared => NonProductFolders.GetPurpose(declared.At.Path) is FolderPurpose.Product or FolderPurpose.Tool)
             .Select(declared => HostClassifier.Normalize(declared.Host).TrimStart('*', '.'))
             .Distinct(StringComparer.Ordinal)
             .Where(IsPublicName)
@@ -42,14 +42,14 @@ internal sealed class OwnDomains
     public bool Contains(string host)
     {
         var name = HostClassifier.Normalize(host);
-        return HostClassifier.Classify(name, _stated).Class switch
+        return HostClassifier.Classify(name, _configuredDomains).Class switch
         {
             HostClass.Own => true,
-            HostClass.PublicName => _served.Contains(RegistrableDomains.Find(name) ?? name),
+            HostClass.PublicName => _servedDomains.Contains(RegistrableDomains.Find(name) ?? name),
             _ => false,
         };
     }
 
     private static bool IsPublicName(string host) =>
-        HostClassifier.Classify(host, HostContext.Empty).Class == HostClass.PublicName;
+        HostClassifier.Classify(host, HostClassifierOptions.Empty).Class == HostClass.PublicName;
 }

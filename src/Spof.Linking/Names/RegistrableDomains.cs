@@ -6,7 +6,7 @@ namespace Spof.Linking;
 internal static class RegistrableDomains
 {
     /// <summary>The labels that form a public suffix under a country code, as in <c>co.uk</c> and <c>gov.bc.ca</c>.</summary>
-    private static readonly HashSet<string> PublicLabels = Split(
+    private static readonly HashSet<string> PublicLabels = ParseWordSet(
         """
         ac asn biz co com edu firm gen gob gouv gov govt gub gv info int kommune ltd mil muni net nhs nic nom org plc police priv
         sch school service web
@@ -14,7 +14,7 @@ internal static class RegistrableDomains
     );
 
     /// <summary>Public suffixes that <see cref="PublicLabels"/> does not cover.</summary>
-    private static readonly HashSet<string> PublicSuffixes = Split(
+    private static readonly HashSet<string> PublicSuffixes = ParseWordSet(
         """
         api.gov.uk campaign.gov.uk gov.scot gov.wales europa.eu admin.ch bund.de eu.org uk.com us.com eu.com de.com
         act.gov.au nsw.gov.au nt.gov.au qld.gov.au sa.gov.au tas.gov.au vic.gov.au wa.gov.au
@@ -22,7 +22,7 @@ internal static class RegistrableDomains
     );
 
     /// <summary>Domains under which a provider gives host names to many customers.</summary>
-    private static readonly HashSet<string> ProviderDomains = Split(
+    private static readonly HashSet<string> ProviderDomains = ParseWordSet(
         """
         azure.com azure.net azure.us azure.cn windows.net azurewebsites.net azurewebsites.us azure-api.net azurecontainer.io
         azurecontainerapps.io azureedge.net azurefd.net azurestaticapps.net azuremicroservices.io appserviceenvironment.net aksapp.io
@@ -46,7 +46,7 @@ internal static class RegistrableDomains
     /// </returns>
     public static string? Find(string host)
     {
-        if (ProviderDomains.Any(provider => HostClassifier.IsOrEndsWith(host, provider)))
+        if (ProviderDomains.Any(provider => HostClassifier.IsDomainOrSubdomain(host, provider)))
         {
             return null;
         }
@@ -75,6 +75,6 @@ internal static class RegistrableDomains
         return isCountry && (PublicLabels.Contains(labels[0]) || labels is [{ Length: 2 }, _]);
     }
 
-    private static HashSet<string> Split(string words) =>
+    private static HashSet<string> ParseWordSet(string words) =>
         new(words.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries), StringComparer.Ordinal);
 }

@@ -9,16 +9,16 @@ internal sealed record DeployedProject(CodeProject Project, ContainerDeclaration
 /// <summary>Finds which project runs in which container.</summary>
 internal sealed class ProjectMatcher
 {
-    private const int MostWords = 8;
+    private const int MaxResourceNameWords = 8;
 
-    private readonly HashSet<Evidence> _onlyPrograms;
+    private readonly HashSet<Evidence> _soleCloudWorkloads;
     private readonly ImmutableArray<CodeProject> _deployables;
     private readonly Dictionary<string, CodeProject> _byPath = new(StringComparer.OrdinalIgnoreCase);
     private readonly ILookup<string, CodeProject> _byFolder;
     private readonly ILookup<string, CodeProject> _byAssembly;
     private readonly ILookup<string, CodeProject> _byName;
     private readonly ILookup<string, CodeProject> _byShortName;
-    private readonly ILookup<string, CodeProject> _byCore;
+    private readonly ILookup<string, CodeProject> _byTrimmedName;
     private readonly ILookup<string, BuildDeclaration> _buildByRepository;
     private readonly ILookup<string, CodeProject> _byBuiltService;
 
@@ -35,7 +35,7 @@ internal sealed class ProjectMatcher
             _byPath.TryAdd(project.Path, project);
         }
 
-        _onlyPrograms =
+        _soleCloudWorkloads =
         [
             .. targets
                 .Where(t => t.IsCloud)
@@ -43,46 +43,53 @@ internal sealed class ProjectMatcher
                 .Where(all => all.Count == 1)
                 .Select(all => all[0].At),
         ];
-        _byFolder = _deployables.ToLookup(p => Folder(p.Path), StringComparer.Ordinal);
+        _byFolder = _deployables.ToLookup(p => GetFolder(p.Path), StringComparer.Ordinal);
         // The handler of a function may name a library.
         _byAssembly = _deployables
             .Concat(projects.Where(p => p.Kind == ProjectKind.Library && targets.Any(t => t.IsCloud)))
             .ToLookup(p => p.AssemblyName, StringComparer.OrdinalIgnoreCase);
         _byName = _deployables
-            .SelectMany(p => NamesOf(p), (p, name) => (Name: name, Project: p))
+            .SelectMany(p => GetNormalizedNames(p), (p, name) => (Name: name, Project: p))
             .ToLookup(n => n.Name, n => n.Project, StringComparer.Ordinal);
-        var prefix = CommonPrefix(projects);
+        var prefix = GetCommonPrefix(projects);
         _byShortName = _deployables.ToLookup(
-            p => NameLikeness.Normalise(p.AssemblyName[prefix.Length..]),
+            p => NameNormalizer.Normalize(p.AssemblyName[prefix.Length..]),
             StringComparer.Ordinal
         );
-        _byCore = _deployables.ToLookup(p => NameLikeness.Core(p.AssemblyName[prefix.Length..]), StringComparer.Ordinal);
+        _byTrimmedName = _deployables.ToLookup(
+            p => NameNormalizer.TrimServiceSuffixes(p.AssemblyName[prefix.Length..]),
+            StringComparer.Ordinal
+        );
         _buildByRepository = targets
             .SelectMany(t => t.Workloads)
             .SelectMany(w => w.Containers)
             .Where(c => c is { Build: not null, Image: not null })
-            .ToLookup(c => ImageName.Repository(c.Image!), c => c.Build!, StringComparer.OrdinalIgnoreCase);
+            .ToLookup(c => ImageName.GetRepository(c.Image!), c => c.Build!, StringComparer.OrdinalIgnoreCase);
         _byBuiltService = targets
             .SelectMany(t => t.Workloads)
             .SelectMany(
                 w => w.Containers,
-                (w, c) => (Name: NameLikeness.Core(w.Name), Project: c.Build is null ? null : ByBuild(c.Build)?.Project)
+                (w, c) =>
+                    (
+                        Name: NameNormalizer.TrimServiceSuffixes(w.Name),
+                        Project: c.Build is null ? null : FindByBuild(c.Build)?.Project
+                    )
             )
             .Where(s => s.Project is not null)
             .DistinctBy(s => (s.Name, s.Project!.Path))
             .ToLookup(s => s.Name, s => s.Project!, StringComparer.Ordinal);
     }
 
-    public IEnumerable<CodeProject> Deployables => _deployables;
+    public IEnumerable<CodeProject> DeployableProjects => _deployables;
 
     /// <summary>
     /// Returns the project that runs in a container, matched by Dockerfile, image name or similar name, or null.
     /// </summary>
     public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container) =>
-        ByImage(workload, container)
+        MatchByImage(workload, container)
         ?? (
             workload.Cloud is not null && container.Build is null && workload.Containers[0] == container
-                ? ByResource(workload, container)
+                ? MatchByResourceName(workload, container)
                 : null
         );
 
@@ -90,14 +97,14 @@ internal sealed class ProjectMatcher
     /// Matches a project to a cloud resource that a pipeline deploys to. The resource name usually contains the project name.
     /// Otherwise, the only web project is matched to the target's only workload.
     /// </summary>
-    private DeployedProject? ByResource(WorkloadDeclaration workload, ContainerDeclaration container)
+    private DeployedProject? MatchByResourceName(WorkloadDeclaration workload, ContainerDeclaration container)
     {
-        if (_deployables.IsEmpty || (container.Image is { } image && ProductImages.ProductFromImage(image) is not null))
+        if (_deployables.IsEmpty || (container.Image is { } image && ProductImages.FindProductByImage(image) is not null))
         {
             return null;
         }
 
-        var (words, file) = (workload.Name.Split('-', '_', '.', '/').Take(MostWords).ToArray(), workload.At.At.Path);
+        var (words, file) = (workload.Name.Split('-', '_', '.', '/').Take(MaxResourceNameWords).ToArray(), workload.At.At.Path);
         var parts = Enumerable
             .Range(1, words.Length)
             .Reverse()
@@ -109,10 +116,11 @@ internal sealed class ProjectMatcher
             );
         var project = parts
             .Prepend(workload.Id.Split('.', '/')[^1])
-            .Select(part => Named(part, file) ?? ByCore(part, file))
+            .Select(part => FindByName(part, file) ?? FindByTrimmedName(part, file))
             .FirstOrDefault(p => p is not null)
             ?? (
-                _onlyPrograms.Contains(workload.At) && _deployables.Where(p => p.Kind == ProjectKind.Web).ToList() is [var only]
+                _soleCloudWorkloads.Contains(workload.At)
+                && _deployables.Where(p => p.Kind == ProjectKind.Web).ToList() is [var only]
                     ? only
                     : null
             );
@@ -122,61 +130,68 @@ internal sealed class ProjectMatcher
         }
 
         var isCertain =
-            parts.Any(part => Named(part, file) == project) || (container.Image is null && _onlyPrograms.Contains(workload.At));
-        return new(project, container, [workload.At with { How = isCertain ? Certainty.Resolved : Certainty.Inferred }]);
+            parts.Any(part => FindByName(part, file) == project)
+            || (container.Image is null && _soleCloudWorkloads.Contains(workload.At));
+        return new(
+            project,
+            container,
+            [workload.At with { How = isCertain ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred }]
+        );
     }
 
-    private DeployedProject? ByImage(WorkloadDeclaration workload, ContainerDeclaration container)
+    private DeployedProject? MatchByImage(WorkloadDeclaration workload, ContainerDeclaration container)
     {
-        if (_byAssembly.Count == 0 || container.IsInit)
+        if (_byAssembly.Count == 0 || container.IsInitContainer)
         {
             return null;
         }
 
         var manifest = container.ImageAt?.At.Path ?? "";
-        var build = container.Build ?? (container.Image is { } image ? BuildOf(image, manifest) : null);
+        var build = container.Build ?? (container.Image is { } image ? FindImageBuild(image, manifest) : null);
         if (build is not null)
         {
-            if (ByBuild(build) is var (project, evidence))
+            if (FindByBuild(build) is var (project, evidence))
             {
                 return new DeployedProject(project, container, evidence);
             }
 
-            if (BuiltElsewhere(workload, container, build.Dockerfile) is not { } candidate)
+            if (FindByBuildInOtherTarget(workload, container, build.Dockerfile) is not { } candidate)
             {
                 return null;
             }
 
-            var folder = Folder(build.Dockerfile);
+            var folder = GetFolder(build.Dockerfile);
             var isUnderDockerfileFolder = folder.Length > 0 && candidate.Path.StartsWith(folder + "/", StringComparison.Ordinal);
             return isUnderDockerfileFolder
-                ? new DeployedProject(candidate, container, [build.At with { How = Certainty.Inferred }])
+                ? new DeployedProject(candidate, container, [build.At with { How = EvidenceCertainty.Inferred }])
                 : null;
         }
 
-        if (container.Image is not { } reference || container.ImageAt is not { } at || ProductImages.IsPublished(reference))
+        if (container.Image is not { } reference || container.ImageAt is not { } at || ProductImages.IsOfficialImage(reference))
         {
             return null;
         }
 
         // A project with the image's name takes precedence over a well-known product with a similar name.
-        var last = ImageName.Last(reference);
-        if (Nearest(_byName[NameLikeness.Normalise(last)], manifest) is { } byName)
+        var last = ImageName.GetDistinctiveName(reference);
+        if (FindNearest(_byName[NameNormalizer.Normalize(last)], manifest) is { } byName)
         {
-            return new DeployedProject(byName, container, [at with { How = Certainty.Resolved }]);
+            return new DeployedProject(byName, container, [at with { How = EvidenceCertainty.Resolved }]);
         }
 
-        if (ProductImages.ProductFromImage(reference) is not null)
+        if (ProductImages.FindProductByImage(reference) is not null)
         {
             return null;
         }
 
         // An image that Compose builds under a bare name is pushed under a registry-qualified name.
-        var byLikeness = (BuildOf(last, manifest) is { } local ? ByBuild(local)?.Project : null)
-            ?? ByCore(last, manifest)
-            ?? ByCore(workload.Name, manifest)
-            ?? BuiltElsewhere(workload, container, manifest);
-        return byLikeness is null ? null : new DeployedProject(byLikeness, container, [at with { How = Certainty.Inferred }]);
+        var byLikeness = (FindImageBuild(last, manifest) is { } local ? FindByBuild(local)?.Project : null)
+            ?? FindByTrimmedName(last, manifest)
+            ?? FindByTrimmedName(workload.Name, manifest)
+            ?? FindByBuildInOtherTarget(workload, container, manifest);
+        return byLikeness is null
+            ? null
+            : new DeployedProject(byLikeness, container, [at with { How = EvidenceCertainty.Inferred }]);
     }
 
     /// <summary>
@@ -185,57 +200,59 @@ internal sealed class ProjectMatcher
     /// </summary>
     /// <param name="host">The host name.</param>
     /// <param name="file">The file that contains the host name. If several projects match, the nearest one is used.</param>
-    public CodeProject? Named(string host, string file) =>
-        _deployables.IsEmpty || NameLikeness.Normalise(host) is not { Length: > 0 } name
+    public CodeProject? FindByName(string host, string file) =>
+        _deployables.IsEmpty || NameNormalizer.Normalize(host) is not { Length: > 0 } name
             ? null
-            : Nearest(_byName[name], file) ?? Nearest(_byShortName[name], file);
+            : FindNearest(_byName[name], file) ?? FindNearest(_byShortName[name], file);
 
-    private (CodeProject Project, ImmutableArray<Evidence> Evidence)? ByBuild(BuildDeclaration build)
+    private (CodeProject Project, ImmutableArray<Evidence> Evidence)? FindByBuild(BuildDeclaration build)
     {
-        if (build.EntryAssembly is { } assembly && Nearest(_byAssembly[assembly], build.Dockerfile) is { } entered)
+        if (build.EntryAssembly is { } assembly && FindNearest(_byAssembly[assembly], build.Dockerfile) is { } entryProject)
         {
             var hops = ImmutableArray.Create(build.At);
-            return (entered, build.EntryAt is { } entry ? hops.Add(entry with { How = Certainty.Resolved }) : hops);
+            return (entryProject, build.EntryAt is { } entry ? hops.Add(entry with { How = EvidenceCertainty.Resolved }) : hops);
         }
 
         foreach (var path in build.ProjectFiles)
         {
             if (_byPath.TryGetValue(path, out var project))
             {
-                return (project, [build.At with { How = Certainty.Resolved }]);
+                return (project, [build.At with { How = EvidenceCertainty.Resolved }]);
             }
         }
 
-        var folder = Folder(build.Dockerfile);
-        return folder.Length > 0 && _byFolder[folder].Take(2).ToArray() is [var beside]
-            ? (beside, [build.At with { How = Certainty.Resolved }])
+        var folder = GetFolder(build.Dockerfile);
+        return folder.Length > 0 && _byFolder[folder].Take(2).ToArray() is [var adjacentProject]
+            ? (adjacentProject, [build.At with { How = EvidenceCertainty.Resolved }])
             : null;
     }
 
     /// <summary>Returns the build that is declared for an image. Of several, picks the one nearest to the manifest.</summary>
-    private BuildDeclaration? BuildOf(string image, string manifest) =>
-        _buildByRepository[ImageName.Repository(image)].MaxBy(b => CommonFolders(b.Dockerfile, manifest));
+    private BuildDeclaration? FindImageBuild(string image, string manifest) =>
+        _buildByRepository[ImageName.GetRepository(image)].MaxBy(b => CountCommonFolders(b.Dockerfile, manifest));
 
     /// <summary>
     /// Returns the project that another target builds for a service of the same name, if the image contains that name.
     /// </summary>
-    private CodeProject? BuiltElsewhere(WorkloadDeclaration workload, ContainerDeclaration container, string file) =>
-        NameLikeness.Core(workload.Name) is var name
-        && NameLikeness.Normalise(ImageName.Last(container.Image ?? name)).Contains(name, StringComparison.Ordinal)
-            ? Nearest(_byBuiltService[name], file)
+    private CodeProject? FindByBuildInOtherTarget(WorkloadDeclaration workload, ContainerDeclaration container, string file) =>
+        NameNormalizer.TrimServiceSuffixes(workload.Name) is var name
+        && NameNormalizer
+            .Normalize(ImageName.GetDistinctiveName(container.Image ?? name))
+            .Contains(name, StringComparison.Ordinal)
+            ? FindNearest(_byBuiltService[name], file)
             : null;
 
-    private CodeProject? ByCore(string name, string manifest) =>
-        NameLikeness.Core(name) is { Length: > 0 } core ? Nearest(_byCore[core], manifest) : null;
+    private CodeProject? FindByTrimmedName(string name, string manifest) =>
+        NameNormalizer.TrimServiceSuffixes(name) is { Length: > 0 } core ? FindNearest(_byTrimmedName[core], manifest) : null;
 
     /// <summary>
     /// Returns the project that shares the most leading folders with a manifest or Dockerfile, or null if there is a tie. Several
     /// systems in one repository can use the same project names.
     /// </summary>
-    private static CodeProject? Nearest(IEnumerable<CodeProject> named, string manifest) =>
-        named.GroupBy(p => CommonFolders(p.Path, manifest)).MaxBy(g => g.Key)?.Take(2).ToArray() is [var only] ? only : null;
+    private static CodeProject? FindNearest(IEnumerable<CodeProject> named, string manifest) =>
+        named.GroupBy(p => CountCommonFolders(p.Path, manifest)).MaxBy(g => g.Key)?.Take(2).ToArray() is [var only] ? only : null;
 
-    private static int CommonFolders(string path, string other)
+    private static int CountCommonFolders(string path, string other)
     {
         var common = 0;
         for (var i = 0; i < path.Length && i < other.Length && path[i] == other[i]; i++)
@@ -246,27 +263,27 @@ internal sealed class ProjectMatcher
         return common;
     }
 
-    private static IEnumerable<string> NamesOf(CodeProject project) =>
-        new[] { project.AssemblyName, FolderName(project.Path), FileName(project.Path) }
-            .Select(NameLikeness.Normalise)
+    private static IEnumerable<string> GetNormalizedNames(CodeProject project) =>
+        new[] { project.AssemblyName, GetFolderName(project.Path), GetFileNameWithoutExtension(project.Path) }
+            .Select(NameNormalizer.Normalize)
             .Where(n => n.Length > 0)
             .Distinct();
 
     /// <summary>Returns the first name segment, such as "Shop.", if all projects share it; otherwise, an empty string.</summary>
-    private static string CommonPrefix(ImmutableArray<CodeProject> projects)
+    private static string GetCommonPrefix(ImmutableArray<CodeProject> projects)
     {
         var first = projects.IsEmpty ? "" : projects[0].AssemblyName;
         var prefix = first[..(first.IndexOf('.', StringComparison.Ordinal) + 1)];
         return projects.All(p => p.AssemblyName.StartsWith(prefix, StringComparison.Ordinal)) ? prefix : "";
     }
 
-    private static string Folder(string path) => path.LastIndexOf('/') is > 0 and var slash ? path[..slash] : "";
+    private static string GetFolder(string path) => path.LastIndexOf('/') is > 0 and var slash ? path[..slash] : "";
 
-    private static string FolderName(string path)
+    private static string GetFolderName(string path)
     {
-        var folder = Folder(path);
+        var folder = GetFolder(path);
         return folder[(folder.LastIndexOf('/') + 1)..];
     }
 
-    private static string FileName(string path) => path[(path.LastIndexOf('/') + 1)..path.LastIndexOf('.')];
+    private static string GetFileNameWithoutExtension(string path) => path[(path.LastIndexOf('/') + 1)..path.LastIndexOf('.')];
 }

@@ -5,26 +5,26 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 {
     private const string NoFallbackRule = "SPOF3001";
 
-    private readonly SettingMatches _matches = new();
-    private readonly HashSet<string> _withFallback = new(StringComparer.Ordinal);
+    private readonly SettingMatcher _matches = new();
+    private readonly HashSet<string> _idsWithFallback = new(StringComparer.Ordinal);
 
     public void ApplyNodes(TargetGraph graph)
     {
-        AddOutside(graph);
+        AddLinkedExternalHosts(graph);
         var fallbacks = new Dictionary<string, NodeSetting>(StringComparer.Ordinal);
         foreach (var node in settings.Nodes)
         {
-            var ids = Find(graph, node.At, node.Match);
-            if (node.Ignore)
+            var ids = ResolveComponentIds(graph, node.At, node.NodePattern);
+            if (node.IsIgnored)
             {
-                _matches.Ignore(node.At, ids.Select(graph.Find).OfType<Component>());
-                graph.Remove(ids.ToHashSet(StringComparer.Ordinal));
+                _matches.RecordIgnored(node.At, ids.Select(graph.FindComponent).OfType<Component>());
+                graph.RemoveComponents(ids.ToHashSet(StringComparer.Ordinal));
                 continue;
             }
 
             foreach (var id in ids)
             {
-                graph.Replace(Change(graph, graph.Find(id)!, node));
+                graph.ReplaceComponent(ApplyNodeSetting(graph, graph.FindComponent(id)!, node));
                 if (node.Fallback is not null)
                 {
                     fallbacks[id] = node;
@@ -38,34 +38,36 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     public void ApplyLinks(TargetGraph graph)
     {
         // Add the hosts again, so that a linked host remains even if a 'nodes' pattern ignored it.
-        AddOutside(graph);
+        AddLinkedExternalHosts(graph);
         foreach (var link in settings.Links)
         {
-            var evidence = EvidenceOf(link);
-            var from = Find(graph, link.At, link.From).ToHashSet(StringComparer.Ordinal);
-            var to = Find(graph, link.At, link.To).ToHashSet(StringComparer.Ordinal);
+            var evidence = CreateLinkEvidence(link);
+            var from = ResolveComponentIds(graph, link.At, link.From).ToHashSet(StringComparer.Ordinal);
+            var to = ResolveComponentIds(graph, link.At, link.To).ToHashSet(StringComparer.Ordinal);
             if (link.Strength is not { } strength)
             {
                 graph.ReplaceDependencies(d => from.Contains(d.From) && d.Targets.Any(to.Contains) ? null : d);
                 continue;
             }
 
-            var found = new HashSet<(string From, string To)>();
+            var existingLinks = new HashSet<(string From, string To)>();
             graph.ReplaceDependencies(d =>
             {
-                var meant = from.Contains(d.From) ? d.Targets.Where(to.Contains).ToArray() : [];
-                found.UnionWith(meant.Select(t => (d.From, t)));
-                return meant.Length > 0
+                var linkedTargets = from.Contains(d.From) ? d.Targets.Where(to.Contains).ToArray() : [];
+                existingLinks.UnionWith(linkedTargets.Select(t => (d.From, t)));
+                return linkedTargets.Length > 0
                     ? d with
                     {
                         Strength = strength,
-                        IsStated = true,
+                        IsStrengthConfigured = true,
                         Evidence = d.Evidence.Add(evidence),
                         Unknowns = [],
                     }
                     : d;
             });
-            foreach (var missing in from.SelectMany(_ => to, (f, t) => (From: f, To: t)).Where(pair => !found.Contains(pair)))
+            foreach (
+                var missing in from.SelectMany(_ => to, (f, t) => (From: f, To: t)).Where(pair => !existingLinks.Contains(pair))
+            )
             {
                 graph.AddDependency(
                     new Dependency
@@ -76,7 +78,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                         Evidence = [evidence],
                     }
                 );
-                graph.Answer(missing.From, graph.Find(missing.To)!);
+                graph.ResolveUnlinkedEndpoints(missing.From, graph.FindComponent(missing.To)!);
             }
         }
     }
@@ -85,22 +87,24 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     public ImmutableArray<EntryPoint> ApplyEntryPoints(TargetGraph graph, ImmutableArray<EntryPoint> found)
     {
         var routes = new List<(string EntryPoint, EntryPointSetting Setting)>();
-        var entryPoints = StatedEntryPoints.Apply(graph, found, settings, _matches, routes);
-        return new RouteGroups(graph, routes.ToLookup(r => r.EntryPoint, r => r.Setting, StringComparer.Ordinal)).Divide(
-            entryPoints
-        );
+        var entryPoints = ConfiguredEntryPoints.Apply(graph, found, settings, _matches, routes);
+        return new RouteGroupSplitter(
+            graph,
+            routes.ToLookup(r => r.EntryPoint, r => r.Setting, StringComparer.Ordinal)
+        ).SplitIntoGroups(entryPoints);
     }
 
     /// <summary>Returns true if a finding reports a missing fallback for a host that the user declares one for.</summary>
-    public bool Contradicts(CodeFinding finding) =>
+    public bool IsFindingOverridden(CodeFinding finding) =>
         finding.RuleId == NoFallbackRule
         && (
-            _withFallback.Contains(finding.NodeId)
-            || (finding.Properties.TryGetValue("host", out var host) && _withFallback.Contains("host:" + host))
+            _idsWithFallback.Contains(finding.NodeId)
+            || (finding.Properties.TryGetValue("host", out var host) && _idsWithFallback.Contains("host:" + host))
         );
 
     /// <summary>Returns a remark for each setting that matches nothing. Call this after all targets are linked.</summary>
-    public IEnumerable<Remark> Unmatched(IEnumerable<DeploymentTarget> targets) => _matches.Unmatched(settings, targets);
+    public IEnumerable<SettingRemark> GetUnmatchedSettingRemarks(IEnumerable<DeploymentTarget> targets) =>
+        _matches.GetUnmatchedSettingRemarks(settings, targets);
 
     /// <summary>Applies the configured fallbacks. An edge becomes soft only if every one of its targets has a fallback.</summary>
     private void ApplyFallbacks(TargetGraph graph, Dictionary<string, NodeSetting> fallbacks)
@@ -108,28 +112,30 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         foreach (var (id, node) in fallbacks.Where(f => f.Value.Fallback != FallbackKind.None))
         {
             // Another entry can ignore the node, which removes it from the graph.
-            _withFallback.UnionWith((graph.Find(id)?.Aliases ?? []).Prepend(id));
+            _idsWithFallback.UnionWith((graph.FindComponent(id)?.Aliases ?? []).Prepend(id));
         }
 
         graph.ReplaceDependencies(d =>
         {
-            var stated = d.Targets.Select(t => fallbacks.GetValueOrDefault(graph.Find(t)?.Id ?? t)).ToArray();
-            if (stated.Contains(null) || stated.Length == 0)
+            var targetSettings = d.Targets.Select(t => fallbacks.GetValueOrDefault(graph.FindComponent(t)?.Id ?? t)).ToArray();
+            if (targetSettings.Contains(null) || targetSettings.Length == 0)
             {
                 return d;
             }
 
             return d with
             {
-                Strength = stated.All(s => s!.Fallback != FallbackKind.None) ? Strength.Soft : Strength.Hard,
+                Strength = targetSettings.All(s => s!.Fallback != FallbackKind.None)
+                    ? DependencyStrength.Soft
+                    : DependencyStrength.Hard,
                 Evidence =
                 [
                     .. d.Evidence,
-                    .. stated
+                    .. targetSettings
                         .Select(s => new Evidence(
                             EvidenceLayer.Config,
                             s!.At,
-                            $"nodes: {s.Match}, fallback: {s.Fallback.ToString()!.ToLowerInvariant()}"
+                            $"nodes: {s.NodePattern}, fallback: {s.Fallback.ToString()!.ToLowerInvariant()}"
                         ))
                         .Distinct(),
                 ],
@@ -138,10 +144,11 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         });
     }
 
-    private static Evidence EvidenceOf(LinkSetting link) => new(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}");
+    private static Evidence CreateLinkEvidence(LinkSetting link) =>
+        new(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}");
 
     /// <summary>Adds the external hosts that only a 'links' setting names, so that 'nodes' settings can refer to them.</summary>
-    private void AddOutside(TargetGraph graph)
+    private void AddLinkedExternalHosts(TargetGraph graph)
     {
         const string Host = "host:";
         foreach (
@@ -150,27 +157,27 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 && l.To.StartsWith(Host, StringComparison.Ordinal)
                 && l.To.Length > Host.Length
                 && !IdPattern.IsPattern(l.To)
-                && Find(graph, l.At, l.From).Any()
+                && ResolveComponentIds(graph, l.At, l.From).Any()
             )
         )
         {
-            ExternalHosts.GetOrAddStated(graph, link.To[Host.Length..], EvidenceOf(link));
+            ExternalHosts.GetOrAddUserDeclared(graph, link.To[Host.Length..], CreateLinkEvidence(link));
         }
     }
 
-    private ImmutableArray<string> Find(TargetGraph graph, SourcePosition at, string text) =>
-        _matches.Find(graph.Declaration.Id, [.. graph.Components.Select(NamedNode.FromComponent)], at, text);
+    private ImmutableArray<string> ResolveComponentIds(TargetGraph graph, SourcePosition at, string text) =>
+        _matches.ResolveNodeIds(graph.Declaration.Id, [.. graph.Components.Select(NamedNode.FromComponent)], at, text);
 
-    private static Component Change(TargetGraph graph, Component component, NodeSetting node)
+    private static Component ApplyNodeSetting(TargetGraph graph, Component component, NodeSetting node)
     {
-        var evidence = new Evidence(EvidenceLayer.Config, node.At, "nodes: " + node.Match);
+        var evidence = new Evidence(EvidenceLayer.Config, node.At, "nodes: " + node.NodePattern);
         var changed = component with { Evidence = component.Evidence.Add(evidence) };
         if (node.Replicas is { } replicas)
         {
             changed = changed with
             {
-                Instances = Count.Exactly(replicas),
-                Required = Count.Exactly(component.Replication == ReplicationStyle.Quorum ? (replicas / 2) + 1 : 1),
+                Instances = Count.FromExact(replicas),
+                Required = Count.FromExact(component.Replication == ReplicationStyle.Quorum ? (replicas / 2) + 1 : 1),
                 Unknowns = [.. changed.Unknowns.Where(u => u.What is not ("instances" or "redundancy"))],
             };
         }
@@ -184,7 +191,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             changed = changed with
             {
                 Failover = new Failover(failover),
-                Required = component.Replication == ReplicationStyle.Independent ? Count.Exactly(1) : changed.Required,
+                Required = component.Replication == ReplicationStyle.Independent ? Count.FromExact(1) : changed.Required,
                 Replication = replication,
                 Unknowns = [.. changed.Unknowns.Where(u => u.What is not ("replication" or "failover"))],
             };
@@ -192,18 +199,23 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
         if (node.Capacity is { } capacity)
         {
-            changed = changed with { Capacity = capacity, Unknowns = [.. changed.Unknowns.Where(u => u.What != Unknown.Load)] };
+            changed = changed with
+            {
+                Capacity = capacity,
+                Unknowns = [.. changed.Unknowns.Where(u => u.What != UnknownFact.LoadSubject)],
+            };
         }
 
         if ((node.Availability ?? node.Sla) is { } percent)
         {
-            var isOfOne = component.Kind == ComponentKind.ThirdParty || changed.Instances is { IsExact: true, Min: 1 };
+            var isForSingleInstance =
+                component.Kind == ComponentKind.ThirdParty || changed.Instances is { IsExact: true, Min: 1 };
             changed = changed with
             {
                 Availability = new StatedAvailability(
                     percent,
                     node.Availability is null,
-                    isOfOne,
+                    isForSingleInstance,
                     node.RepairTime?.TotalMinutes,
                     node.At
                 ),
@@ -217,9 +229,13 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
         foreach (var (kind, names) in node.Domains)
         {
-            var n = changed.Instances.Min ?? names.Length;
+            var instanceCount = changed.Instances.Min ?? names.Length;
             var shares = names.Select(
-                (name, i) => new DomainShare(Placements.DomainId(kind, name), (n / names.Length) + (i < n % names.Length ? 1 : 0))
+                (name, i) =>
+                    new DomainShare(
+                        PlacementCalculator.FormatDomainId(kind, name),
+                        (instanceCount / names.Length) + (i < instanceCount % names.Length ? 1 : 0)
+                    )
             );
             var placement = new Placement
             {
@@ -230,7 +246,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             changed = changed with { Placements = [.. changed.Placements.Where(p => p.Kind != kind), placement] };
             foreach (var name in names)
             {
-                graph.AddDomain(new Domain(Placements.DomainId(kind, name), kind, name, null, [evidence]));
+                graph.AddDomain(new FailureDomain(PlacementCalculator.FormatDomainId(kind, name), kind, name, null, [evidence]));
             }
         }
 

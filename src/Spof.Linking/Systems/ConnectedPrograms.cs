@@ -9,41 +9,41 @@ internal static class ConnectedPrograms
     /// <summary>Returns the groups of connected programs, each with a unique name.</summary>
     /// <param name="programs">The programs to group.</param>
     /// <param name="projects">All projects of the repository.</param>
-    /// <param name="together">The programs, linked as if they were one system.</param>
-    public static List<(string Name, CodeProject[] Programs)> Divide(
+    /// <param name="combinedTarget">The programs, linked as if they were one system.</param>
+    public static List<(string Name, CodeProject[] Programs)> GroupIntoSystems(
         ImmutableArray<CodeProject> programs,
         ImmutableArray<CodeProject> projects,
-        DeploymentTarget together
+        DeploymentTarget combinedTarget
     )
     {
-        var closure = new ProjectClosure(projects);
+        var closure = new ProjectReferenceGraph(projects);
         var ids = programs.Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
         var hasSolutions = programs.Any(p => !p.Solutions.IsEmpty);
-        var called = together
-            .Dependencies.SelectMany(d => d.Targets, (d, to) => (From: Owner(d.From), To: Owner(to)))
+        var called = combinedTarget
+            .Dependencies.SelectMany(d => d.Targets, (d, to) => (From: GetProgramId(d.From), To: GetProgramId(to)))
             .ToLookup(d => d.From, d => d.To, StringComparer.Ordinal);
-        var ties = programs
-            .SelectMany(TiesOf, (p, tie) => (p.Id, Tie: tie))
+        var connections = programs
+            .SelectMany(GetConnectionKeys, (p, tie) => (p.Id, Tie: tie))
             .SelectMany(t => new[] { t, (Id: t.Tie, Tie: t.Id) })
             .ToLookup(t => t.Id, t => t.Tie, StringComparer.Ordinal);
 
         var systems = new List<CodeProject[]>();
-        var met = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var first in programs.Where(p => !met.Contains(p.Id)))
+        var visited = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var first in programs.Where(p => !visited.Contains(p.Id)))
         {
-            var joined = ReachedComponents.Follow([first.Id], id => ties[id]);
-            met.UnionWith(joined);
+            var joined = ComponentReachability.GetTransitiveClosure([first.Id], id => connections[id]);
+            visited.UnionWith(joined);
             systems.Add([.. programs.Where(p => joined.Contains(p.Id))]);
         }
 
         return
         [
             .. systems
-                .GroupBy(NameOf, StringComparer.Ordinal)
+                .GroupBy(GetSystemName, StringComparer.Ordinal)
                 .SelectMany(same => same.Select(s => (same.Count() == 1 ? same.Key : s[0].Path, s))),
         ];
 
-        IEnumerable<string> TiesOf(CodeProject program) =>
+        IEnumerable<string> GetConnectionKeys(CodeProject program) =>
             projects
                 .Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path))
                 .Select(p => p.Path)
@@ -52,7 +52,7 @@ internal static class ConnectedPrograms
 
         List<string> GetSharedSolutionsAndLibraries(CodeProject program)
         {
-            if (SideFolders.FolderOf(program.Path) is { Length: > 0 } side)
+            if (NonProductFolders.GetOutermostFolder(program.Path) is { Length: > 0 } side)
             {
                 return
                 [
@@ -63,13 +63,17 @@ internal static class ConnectedPrograms
             }
 
             var defaultSolution = hasSolutions ? "in " + program.Path.Split('/')[0] : "";
-            return [.. program.Solutions.DefaultIfEmpty(defaultSolution), .. closure.WithReferences(program).Select(p => p.Id)];
+            return
+            [
+                .. program.Solutions.DefaultIfEmpty(defaultSolution),
+                .. closure.GetProjectAndReferences(program).Select(p => p.Id),
+            ];
         }
 
-        static string Owner(string id) => id.Split('#')[0];
+        static string GetProgramId(string id) => id.Split('#')[0];
     }
 
-    private static string NameOf(CodeProject[] programs) =>
+    private static string GetSystemName(CodeProject[] programs) =>
         programs.Length > 1
         && programs.SelectMany(p => p.Solutions).CountBy(s => s).OrderByDescending(s => s.Value).FirstOrDefault().Key
             is { } solution

@@ -3,15 +3,18 @@ namespace Spof.Linking;
 /// <summary>Compares the instance counts of the variants that are not analyzed with those of the analyzed targets.</summary>
 internal static class VariantComparison
 {
-    public static ImmutableArray<Variant> Compare(IEnumerable<TargetDeclaration> all, IReadOnlyList<TargetDeclaration> judged) =>
+    public static ImmutableArray<Variant> Compare(
+        IEnumerable<TargetDeclaration> all,
+        IReadOnlyList<TargetDeclaration> analyzed
+    ) =>
         [
             .. from variant in all
-            where variant is { IsVariant: true, Workloads.IsEmpty: false } && !judged.Contains(variant)
+            where variant is { IsVariant: true, Workloads.IsEmpty: false } && !analyzed.Contains(variant)
             orderby variant.Variant is null
             select new Variant(
                 variant.Id,
                 variant.Name == "." ? "the default" : variant.Name,
-                [.. FindDifferences(variant, judged)]
+                [.. FindDifferences(variant, analyzed)]
             ),
         ];
 
@@ -26,7 +29,10 @@ internal static class VariantComparison
             .SelectMany(t => t.Workloads)
             .Where(w => !isAspire || w is { Instances.IsExact: true, Cloud: null });
         return from workload in variant.Workloads
-            join other in originals on EnvironmentNames.Bare(workload.Name) equals EnvironmentNames.Bare(other.Name)
+            join other in originals
+                on EnvironmentNames.RemoveEnvironmentWords(workload.Name) equals EnvironmentNames.RemoveEnvironmentWords(
+                    other.Name
+                )
             where (workload.Instances.Min, workload.Instances.Max) != (other.Instances.Min, other.Instances.Max)
             orderby workload.Instances.Min == 1 || other.Instances.Min == 1 descending
             select new VariantDifference(other.Name, workload.Instances, other.Instances);

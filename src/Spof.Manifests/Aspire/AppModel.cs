@@ -11,58 +11,59 @@ namespace Spof.Manifests.Aspire;
 /// Represents the resources that an AppHost declares in run or publish mode. The interpreted program uses this object as its
 /// <c>IDistributedApplicationBuilder</c>.
 /// </summary>
-internal sealed partial class AppModel : Instance, ILibrary
+internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
 {
-    private const int StepsOfResource = 4000;
+    private const int BudgetStepsPerResource = 4000;
 
     private readonly List<(Value Condition, Func<Value> Run)> _deferred = [];
 
     /// <summary>The resource whose deployment callback is currently running.</summary>
-    private AppResource? _configured;
+    private AppResource? _resourceBeingConfigured;
 
-    public AppModel(AppHost host, Evaluation evaluation, HostConfiguration configuration, bool isPublished)
+    public AppModel(AppHost host, EvaluationContext evaluation, AppHostConfiguration configuration, bool isPublished)
         : base("IDistributedApplicationBuilder")
     {
-        (Host, Configuration, IsPublished) = (host, configuration, isPublished);
+        (Host, Configuration, IsPublishMode) = (host, configuration, isPublished);
         Program = new(host.Source, evaluation, this);
     }
 
     public AppHost Host { get; }
 
-    public HostConfiguration Configuration { get; }
+    public AppHostConfiguration Configuration { get; }
 
     /// <summary>True in publish mode; false in run mode.</summary>
-    public bool IsPublished { get; }
+    public bool IsPublishMode { get; }
 
     /// <summary>True if the program has queried the execution mode or configured how a resource is published.</summary>
-    public bool MindsPublishing { get; set; }
+    public bool IsPublishAware { get; set; }
 
-    public Interpreter Program { get; }
+    public CSharpInterpreter Program { get; }
 
-    public Evaluation Evaluation => Program.Evaluation;
+    public EvaluationContext Evaluation => Program.Evaluation;
 
     /// <summary>The resources, in the order in which they were added.</summary>
     public List<AppResource> Resources { get; } = [];
 
     public Value ExecutionContext =>
-        With(
-            ("IsPublishMode", IsPublished),
-            ("IsRunMode", !IsPublished),
-            ("Operation", new(new StaticName(IsPublished ? "Publish" : "Run")))
+        FromMembers(
+            ("IsPublishMode", IsPublishMode),
+            ("IsRunMode", !IsPublishMode),
+            ("Operation", new(new StaticSymbolName(IsPublishMode ? "Publish" : "Run")))
         );
 
     /// <summary>Evaluates the program, and then the callbacks that Aspire calls when the model is complete.</summary>
     public void Build()
     {
-        Evaluation.Try(null, () =>
+        Evaluation.RunIsolated(null, () =>
         {
             Program.Run();
-            _deferred.ToList().ForEach(step => Program.Branches.Choose(step.Condition, step.Run, () => Value.Null));
+            _deferred.ToList().ForEach(step => Program.Branches.EvaluateConditional(step.Condition, step.Run, () => Value.Null));
         });
         Evaluation.Budget.Resume();
         if (
             Host.Source.Types.FirstOrDefault(type =>
-                type.BaseNames.Contains("InfrastructureResolver") && Redundancy().IsMatch(string.Concat(type.Parts))
+                type.AllBaseTypeNames.Contains("InfrastructureResolver")
+                && GetRedundancySettingRegex().IsMatch(string.Concat(type.Declarations))
             ) is
             { } resolver
         )
@@ -72,57 +73,60 @@ internal sealed partial class AppModel : Instance, ILibrary
                 .ForEach(r => r.UnknownReason = $"the effect of the resolver '{resolver.Name}' is not analyzed");
         }
 
-        Host.Source.Errors.ForEach(at =>
+        Host.Source.SyntaxErrorPositions.ForEach(at =>
             Evaluation.AddGap(at, "this is not valid C#, so the app model may be incomplete", GapKind.Error)
         );
     }
 
-    public void Defer(AppResource about, Func<Value> step) =>
-        _deferred.Add((Program.Branches.Condition is { } open && open != about.Condition ? open : true, step));
+    public void Defer(AppResource resource, Func<Value> step) =>
+        _deferred.Add(
+            (Program.Branches.CurrentCondition is { } condition && condition != resource.Condition ? condition : true, step)
+        );
 
     /// <summary>
     /// Runs a callback that changes how a resource is deployed. If it calls code outside the scanned files, the result is
     /// unknown.
     /// </summary>
-    public Value Configure(AppResource resource, MethodCall call, params Value[] handed)
+    public Value RunConfigurationCallback(AppResource resource, InterpretedCall call, params Value[] arguments)
     {
-        _configured = resource;
-        Program.Call(call[0], handed);
-        _configured = null;
+        _resourceBeingConfigured = resource;
+        Program.CallFunction(call[0], arguments);
+        _resourceBeingConfigured = null;
         return Value.Null;
     }
 
-    public Value Settle(Value value) => Configuration.Settle(value);
+    public Value ResolveUnsetSetting(Value value) => Configuration.Settle(value);
 
-    public Value? InvokeStatic(string type, MethodCall call) =>
+    public Value? InvokeStatic(string type, InterpretedCall call) =>
         (type, call.Name) switch
         {
             ("DistributedApplication", "CreateBuilder") => new(this),
             ("ReferenceExpression", "Create") or ("BicepFunction", "Interpolate") => call[0],
-            ("Environment", "GetEnvironmentVariable") => Configuration.Variable(call[0]),
-            ("ParameterResourceBuilderExtensions", _) => Program.Unknown("it is generated"),
+            ("Environment", "GetEnvironmentVariable") => Configuration.GetEnvironmentVariable(call[0]),
+            ("ParameterResourceBuilderExtensions", _) => Program.CreateUnknown("it is generated"),
             _ when type.EndsWith("Extensions", StringComparison.Ordinal) && call[0].Data is AppModel or AppResource => (
-                (Instance)call[0].Data!
+                (InterpretedObject)call[0].Data!
             ).Invoke(call with { Arguments = [.. call.Arguments.Skip(1)] }),
             _ => null,
         };
 
     /// <summary>Handles a call that cannot be interpreted by reporting a gap if the call may change the model.</summary>
-    public void Miss(Value receiver, MethodCall call)
+    public void OnUnresolvedCall(Value receiver, InterpretedCall call)
     {
         if (
-            receiver.Data is StaticName helper
-            && helper.Last != "BicepFunction"
-            && call.Values.Any(value => value.Data is Instance and not AppResource)
+            receiver.Data is StaticSymbolName helper
+            && helper.SimpleName != "BicepFunction"
+            && call.ArgumentValues.Any(value => value.Data is InterpretedObject and not AppResource)
         )
         {
-            _configured?.UnknownReason = $"the effect of '{helper.Last}' on it is unknown";
+            _resourceBeingConfigured?.UnknownReason = $"the effect of '{helper.SimpleName}' on it is unknown";
         }
 
         if (
-            Changes().IsMatch(call.Name)
-            || call.Values.Any(value =>
-                value.Data is AppModel || (value.Data is Function function && Changes().IsMatch(function.Syntax.ToString()))
+            GetModelChangingApiRegex().IsMatch(call.Name)
+            || call.ArgumentValues.Any(value =>
+                value.Data is AppModel
+                || (value.Data is InterpretedFunction function && GetModelChangingApiRegex().IsMatch(function.Syntax.ToString()))
             )
             || (receiver.Data is AppModel && call.Name.StartsWith("Add", StringComparison.Ordinal))
         )
@@ -131,12 +135,12 @@ internal sealed partial class AppModel : Instance, ILibrary
         }
     }
 
-    public override Value? Invoke(MethodCall call) =>
+    public override Value? Invoke(InterpretedCall call) =>
         call.Name switch
         {
-            nameof(ExecutionContext) => AskForMode(),
-            nameof(Configuration) => Configuration.Section("", Program),
-            "Environment" => Answering(asked =>
+            nameof(ExecutionContext) => QueryExecutionContext(),
+            nameof(Configuration) => Configuration.GetSection("", Program),
+            "Environment" => FromCallHandler(asked =>
                 asked.Name switch
                 {
                     "EnvironmentName" => Configuration.Environment,
@@ -150,37 +154,40 @@ internal sealed partial class AppModel : Instance, ILibrary
                 }
             ),
             "AppHostDirectory" => ".",
-            nameof(Resources) => new Collections(Program).ListOf(Resources.Select(resource => new Value(resource))),
-            "CreateResourceBuilder" => Program.OnEach(call[0], one =>
-                Find(one) is { } known ? new(known) : Program.UnknownOf(one)
+            nameof(Resources) => new CollectionEmulator(Program).CreateList(Resources.Select(resource => new Value(resource))),
+            "CreateResourceBuilder" => Program.MapAlternatives(call[0], one =>
+                FindResource(one) is { } known ? new(known) : Program.CreateUnknownFrom(one)
             ),
-            "AddResource" when call[0].Data is Instance own => new(AddOwn(own, call)),
-            ['A', 'd', 'd', ..] when !call.IsRead => Add(call) is { } added ? new(added, call.At) : null,
+            "AddResource" when call[0].Data is InterpretedObject own => new(AddCustomResource(own, call)),
+            ['A', 'd', 'd', ..] when !call.IsPropertyRead => AddResource(call) is { } added ? new(added, call.At) : null,
             _ => null,
         };
 
     /// <summary>Returns the resource that a value is or names, or null.</summary>
-    public AppResource? Find(Value value) =>
-        value.Data as AppResource ?? (value.IsNull ? null : Resources.Find(r => r.Own == value.Data || r.Name == value.Text));
+    public AppResource? FindResource(Value value) =>
+        value.Data as AppResource
+        ?? (value.IsNull ? null : Resources.Find(r => r.CustomInstance == value.Data || r.Name == value.Text));
 
     /// <summary>
     /// Resolves a path in the AppHost against the scanned root. Returns null if it is unknown or outside the root.
     /// </summary>
-    public string? PathOf(Value path) => path is { Unknown: null, Text: { } text } ? RootedPath.Resolve(Host.Folder, text) : null;
+    public string? ResolvePath(Value path) =>
+        path is { Unknown: null, Text: { } text } ? RepositoryPath.Resolve(Host.Folder, text) : null;
 
     /// <summary>Adds the resource for an <c>Add…</c> call. Returns null for an unknown method without a name argument.</summary>
-    public AppResource? Add(MethodCall call)
+    public AppResource? AddResource(InterpretedCall call)
     {
-        var known = Integrations.Find(call.Name);
+        var known = HostingIntegrations.Find(call.Name);
         if (known is null && call[0, "name"].Data is not string)
         {
             return null;
         }
 
         var isEnvironment = call.Name.EndsWith("Environment", StringComparison.Ordinal);
-        var resource = Add(
-            call[0, "name"].Or(call.Name[3..]),
-            known ?? new(isEnvironment ? ResourceKind.Environment : ResourceKind.External) { Publisher = Publisher.Unknown },
+        var resource = AddResource(
+            call[0, "name"].DefaultIfNull(call.Name[3..]),
+            known
+                ?? new(isEnvironment ? ResourceKind.Environment : ResourceKind.External) { Publisher = AspirePublisher.Unknown },
             call.At!
         );
         if (known is null)
@@ -196,46 +203,52 @@ internal sealed partial class AppModel : Instance, ILibrary
     /// <summary>
     /// Adds a resource. Different branches may add the same name, in which case it is unknown which is deployed.
     /// </summary>
-    public AppResource Add(Value name, Integration integration, SourcePosition at, AppResource? parent = null)
+    public AppResource AddResource(Value name, HostingIntegration integration, SourcePosition at, AppResource? parent = null)
     {
-        Evaluation.Budget.Spend(StepsOfResource);
-        var text = Program.TextOf(name);
-        var shown = NoName().Replace(Redaction.Text(Evaluation.Symbols.Shown(text.Text)), "-").Trim('-');
+        Evaluation.Budget.Spend(BudgetStepsPerResource);
+        var text = Program.ConvertToText(name);
+        var displayName = GetInvalidNameCharactersRegex()
+            .Replace(Redaction.RedactText(Evaluation.Symbols.GetDisplayName(text.Text)), "-")
+            .Trim('-');
         var resource = new AppResource(
             this,
-            shown.Length is 0 or > 64 ? $"resource-{Resources.Count + 1}" : shown,
+            displayName.Length is 0 or > 64 ? $"resource-{Resources.Count + 1}" : displayName,
             integration,
             at
         )
         {
             Parent = parent,
         };
-        if (text.Unknown is { } doubt && integration.Kind != ResourceKind.Value)
+        if (text.Unknown is { } unknown && integration.Kind != ResourceKind.Value)
         {
-            Evaluation.AddGap(at, $"the name of a resource is unknown: {doubt.Reason}", deploys: resource.Condition is not null);
+            Evaluation.AddGap(
+                at,
+                $"the name of a resource is unknown: {unknown.Reason}",
+                deploys: resource.Condition is not null
+            );
         }
 
         Resources.Add(resource);
-        Provisioning.Prepare(resource);
+        AzureProvisioning.InitializeInfrastructure(resource);
         return resource;
     }
 
-    private Value AskForMode()
+    private Value QueryExecutionContext()
     {
-        MindsPublishing = true;
+        IsPublishAware = true;
         return ExecutionContext;
     }
 
     [GeneratedRegex(@"\b(WithReplicas|ReplicaAnnotation|WithReference|AddProject|AddContainer|MinReplicas|Replicas)\b")]
-    private static partial Regex Changes();
+    private static partial Regex GetModelChangingApiRegex();
 
     [GeneratedRegex("Zone|HighAvailability|Sku|Replica")]
-    private static partial Regex Redundancy();
+    private static partial Regex GetRedundancySettingRegex();
 
     [GeneratedRegex("[^A-Za-z0-9_]+")]
-    private static partial Regex NoName();
+    private static partial Regex GetInvalidNameCharactersRegex();
 
-    private void ReadArguments(AppResource resource, MethodCall call)
+    private void ReadArguments(AppResource resource, InterpretedCall call)
     {
         switch (call.Name)
         {
@@ -243,22 +256,25 @@ internal sealed partial class AppModel : Instance, ILibrary
                 resource.Given = ReadParameterValue(resource, call);
                 break;
             case "AddConnectionString" when !call.Callback.IsNull:
-                Program.Call(call.Callback, resource.Given = new BaseLibrary(Program, this).TextBuilder());
+                Program.CallFunction(
+                    call.Callback,
+                    resource.Given = new BaseClassLibraryEmulator(Program, this).CreateStringBuilder()
+                );
                 break;
             case "AddConnectionString":
                 // A connection string for the developer's machine does not indicate the deployed value.
                 var text =
                     call[1].Text?.AsSpan().ContainsAny("=:") == true
                         ? call[1]
-                        : Configuration.Find(ConfigurationKey.ConnectionStrings + resource.Name);
+                        : Configuration.GetValue(ConfigurationKey.ConnectionStringsPrefix + resource.Name);
                 resource.Given = SettingFactory
-                    .Create("Url", Evaluation.Symbols.Shown(text.Text), [])
-                    .Endpoints.Any(e => !SingleHost.IsLocal(e.Host))
+                    .Create("Url", Evaluation.Symbols.GetDisplayName(text.Text), [])
+                    .Endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
                     ? text
                     : Value.Null;
                 break;
             case "AddExternalService":
-                resource.Given = Program.TextOf(call[1]) is { Unknown: null } url ? url : Value.Null;
+                resource.Given = Program.ConvertToText(call[1]) is { Unknown: null } url ? url : Value.Null;
                 break;
             case "AddContainer":
                 resource.Image = call[1, "image"];
@@ -267,16 +283,18 @@ internal sealed partial class AppModel : Instance, ILibrary
                 resource.Invoke(call with { Name = "WithDockerfile", Arguments = [.. call.Arguments.Skip(1)] });
                 break;
             case "AddBicepTemplate" or "AddAWSCloudFormationTemplate":
-                resource.Path = PathOf(call[1]);
+                resource.Path = ResolvePath(call[1]);
                 break;
             case var _ when resource.Kind == ResourceKind.DaprComponent:
                 resource.Integration = resource.Integration with { Type = call[1, "type"].Text ?? resource.Integration.Type };
-                resource.Path = PathOf((call.Values.LastOrDefault()?.Data as Instance)?["LocalPath"] ?? Value.Null);
+                resource.Path = ResolvePath(
+                    (call.ArgumentValues.LastOrDefault()?.Data as InterpretedObject)?["LocalPath"] ?? Value.Null
+                );
                 break;
             case var _ when resource.Kind == ResourceKind.Project:
                 resource.Path = call.TypeArguments is [var project]
-                    ? Host.ProjectNamed(project.Last)
-                    : Host.ProjectAt(PathOf(call[1, "projectPath"]));
+                    ? Host.FindProjectByTypeName(project.SimpleName)
+                    : Host.FindProjectAt(ResolvePath(call[1, "projectPath"]));
                 if (resource.Path is null)
                 {
                     Evaluation.AddGap(call.At, $"the project of '{resource.Name}' is not in the scanned files");
@@ -291,9 +309,9 @@ internal sealed partial class AppModel : Instance, ILibrary
         }
     }
 
-    private Value ReadParameterValue(AppResource resource, MethodCall call)
+    private Value ReadParameterValue(AppResource resource, InterpretedCall call)
     {
-        var argument = call[1, "value"].Data is Function ? Program.Call(call[1]) : call[1, "value"];
+        var argument = call[1, "value"].Data is InterpretedFunction ? Program.CallFunction(call[1]) : call[1, "value"];
         var isSecret = call
             .Arguments.Index()
             .Any(a =>
@@ -302,49 +320,63 @@ internal sealed partial class AppModel : Instance, ILibrary
             );
         if (isSecret)
         {
-            return Program.Unknown($"the parameter '{resource.Name}' is secret");
+            return Program.CreateUnknown($"the parameter '{resource.Name}' is secret");
         }
 
         return call.Name == "AddParameter" && argument.Data is string
             ? argument
-            : Configuration.Find(argument.Data as string ?? "Parameters:" + resource.Name);
+            : Configuration.GetValue(argument.Data as string ?? "Parameters:" + resource.Name);
     }
 
     /// <summary>Assigns a shared storage account to an Azure Functions project that has no host storage.</summary>
     private Value WithHostStorage(AppResource functions) =>
-        !functions.Environment[ResourceCalls.HostStorage].IsNull
+        !functions.Environment[ResourceBuilderCallHandler.HostStorageVariableName].IsNull
             ? Value.Null
             : functions.Invoke(
                 new(
                     nameof(WithHostStorage),
                     functions.At,
-                    (null, new(Find("funcstorage") ?? Add(new("AddAzureStorage", functions.At, (null, "funcstorage")))))
+                    (
+                        null,
+                        new(
+                            FindResource("funcstorage")
+                                ?? AddResource(new("AddAzureStorage", functions.At, (null, "funcstorage")))
+                        )
+                    )
                 )
             )!;
 
     /// <summary>
     /// Adds a resource object that was passed to <c>AddResource</c>. <c>WithImage</c> later makes it a container.
     /// </summary>
-    private AppResource AddOwn(Instance own, MethodCall call)
+    private AppResource AddCustomResource(InterpretedObject instance, InterpretedCall call)
     {
-        var isChild = own.IsA("IResourceWithParent") == true && own.IsA("ContainerResource") != true;
+        var isChild = instance.IsOfType("IResourceWithParent") == true && instance.IsOfType("ContainerResource") != true;
         var parent = isChild
-            ? own.Arguments.Where(a => a.Data is Instance).Select(Find).FirstOrDefault(r => r is not null)
+            ? instance
+                .ConstructorArguments.Where(a => a.Data is InterpretedObject)
+                .Select(FindResource)
+                .FirstOrDefault(r => r is not null)
             : null;
-        var kind = GetCustomResourceKind(own);
-        var resource = Add(own.Arguments.FirstOrDefault(a => a.Data is string, own.Type), new(kind), call.At!, parent);
-        (resource.Own, own.Members["Name"]) = (own, resource.Name);
-        resource.Given = kind == ResourceKind.Value ? Program.Unknown("it is computed when the AppHost runs") : Value.Null;
+        var kind = GetCustomResourceKind(instance);
+        var resource = AddResource(
+            instance.ConstructorArguments.FirstOrDefault(a => a.Data is string, instance.Type),
+            new(kind),
+            call.At!,
+            parent
+        );
+        (resource.CustomInstance, instance.Members["Name"]) = (instance, resource.Name);
+        resource.Given = kind == ResourceKind.Value ? Program.CreateUnknown("it is computed when the AppHost runs") : Value.Null;
         return resource;
     }
 
-    private static ResourceKind GetCustomResourceKind(Instance instance)
+    private static ResourceKind GetCustomResourceKind(InterpretedObject instance)
     {
-        if (instance.IsA("ExecutableResource") == true)
+        if (instance.IsOfType("ExecutableResource") == true)
         {
             return ResourceKind.Executable;
         }
 
-        return instance.IsA("ParameterResource") == true ? ResourceKind.Value : ResourceKind.External;
+        return instance.IsOfType("ParameterResource") == true ? ResourceKind.Value : ResourceKind.External;
     }
 }

@@ -4,24 +4,25 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Aspire;
 
 /// <summary>Represents a resource of an app model, and also its <c>IResourceBuilder</c>.</summary>
-internal sealed class AppResource(AppModel model, string name, Integration integration, SourcePosition at) : Instance
+internal sealed class AppResource(AppModel model, string name, HostingIntegration integration, SourcePosition at)
+    : InterpretedObject
 {
-    private readonly Integration _added = integration;
+    private readonly HostingIntegration _originalIntegration = integration;
 
     public string Name => name;
 
     public SourcePosition At => at;
 
-    public Integration Integration { get; set; } = integration;
+    public HostingIntegration Integration { get; set; } = integration;
 
     /// <summary>The parent resource, such as the server of a database or the account of a queue, or null.</summary>
     public AppResource? Parent { get; init; }
 
     /// <summary>The unresolved condition under which the resource is added, or null if it is always added.</summary>
-    public Value? Condition { get; } = model.Program.Branches.Condition;
+    public Value? Condition { get; } = model.Program.Branches.CurrentCondition;
 
     /// <summary>The object that was passed to <c>AddResource</c>, or null.</summary>
-    public Instance? Own { get; set; }
+    public InterpretedObject? CustomInstance { get; set; }
 
     /// <summary>The path of the project file, Dockerfile or template, relative to the scanned root.</summary>
     public string? Path { get; set; }
@@ -44,63 +45,63 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
     public HashSet<AppResource> References { get; } = [];
 
     /// <summary>The environment variables or, for a Dapr component, its metadata.</summary>
-    public Instance Environment => Part(nameof(Environment));
+    public InterpretedObject Environment => GetOrCreateMemberObject(nameof(Environment));
 
     /// <summary>The provisioning object that <c>ConfigureInfrastructure</c> and <c>WithProperties</c> modify.</summary>
-    public Instance Infrastructure => Part(nameof(Infrastructure));
+    public InterpretedObject Infrastructure => GetOrCreateMemberObject(nameof(Infrastructure));
 
     public Value Replicas
     {
         get => this[nameof(Replicas)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     public Value Image
     {
-        get => this[nameof(Image)].Or(Kind == ResourceKind.Container ? Integration.Type : null);
-        set => Set(value);
+        get => this[nameof(Image)].DefaultIfNull(Kind == ResourceKind.Container ? Integration.Type : null);
+        set => SetMember(value);
     }
 
     public Value Port
     {
         get => this[nameof(Port)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     /// <summary>The value of a parameter, or the address that the model specifies for an external resource.</summary>
     public Value Given
     {
         get => this[nameof(Given)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     public Value IsPublic
     {
         get => this[nameof(IsPublic)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     public Value IsExcluded
     {
         get => this[nameof(IsExcluded)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     /// <summary>True if the manifest contains only a connection string for it. A compute environment still deploys it.</summary>
     public Value IsConnectionString
     {
         get => this[nameof(IsConnectionString)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     public Value HasHealthCheck
     {
         get => this[nameof(HasHealthCheck)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     /// <summary>True if the resource is bound to a Kubernetes persistent volume.</summary>
-    public bool HasClaim { get; set; }
+    public bool HasPersistentVolumeClaim { get; set; }
 
     public WorkloadRole Role { get; set; }
 
@@ -110,7 +111,7 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
     public Value Sidecar
     {
         get => this[nameof(Sidecar)];
-        set => Set(value);
+        set => SetMember(value);
     }
 
     public ResourceKind Kind => Integration.Kind;
@@ -123,7 +124,7 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
     /// The resource that fails as a unit with this one: its server, or itself. Each Azure SQL database has its own redundancy.
     /// </summary>
     public AppResource Server =>
-        Parent is null || Parent is { Parent: null, Kind: ResourceKind.Cloud, Integration.Class: "SqlDatabase" }
+        Parent is null || Parent is { Parent: null, Kind: ResourceKind.Cloud, Integration.ProvisioningClass: "SqlDatabase" }
             ? this
             : Parent.Server;
 
@@ -131,21 +132,24 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
     public string Host => Server.Name.ToLowerInvariant();
 
     public Value ConnectionString =>
-        Given.Or(Server.Given).Or(Server.Integration.Connection.Replace("*", Host, StringComparison.Ordinal));
+        Given
+            .DefaultIfNull(Server.Given)
+            .DefaultIfNull(Server.Integration.ConnectionStringTemplate.Replace("*", Host, StringComparison.Ordinal));
 
     public Evidence ToEvidence(SourcePosition? place = null, string? text = null) =>
         new(EvidenceLayer.Manifest, place ?? at, text ?? $"'{name}' in the app model");
 
-    public override Value? Invoke(MethodCall call) => new ResourceCalls(model, this, call with { At = call.At ?? at }).Answer();
+    public override Value? Invoke(InterpretedCall call) =>
+        new ResourceBuilderCallHandler(model, this, call with { At = call.At ?? at }).Evaluate();
 
-    public override bool? IsA(string type) =>
+    public override bool? IsOfType(string type) =>
         type switch
         {
             "IResource" or "IResourceBuilder" => true,
             "ProjectResource" => Kind == ResourceKind.Project,
-            "IComputeResource" or "IResourceWithEnvironment" => IsProgram || Own is not null,
+            "IComputeResource" or "IResourceWithEnvironment" => IsProgram || CustomInstance is not null,
             "IDistributedApplicationBuilder" => false,
-            _ when Own?.IsA(type) == true => true,
+            _ when CustomInstance?.IsOfType(type) == true => true,
             "ContainerResource" => Kind == ResourceKind.Container && Parent is null,
             "ParameterResource" => Kind == ResourceKind.Value,
             _ => IsIntegrationResourceType(type),
@@ -154,18 +158,20 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
     /// <summary>Returns whether this resource is of an integration's resource class, or null if the class is unknown.</summary>
     private bool? IsIntegrationResourceType(string type)
     {
-        if (RowOf(type, "DatabaseResource") is { } server)
+        if (FindIntegrationByClassName(type, "DatabaseResource") is { } server)
         {
-            return Parent is not null && server == _added;
+            return Parent is not null && server == _originalIntegration;
         }
 
-        return (RowOf(type, "Resource") ?? RowOf(type, "ServerResource")) is { } row ? row == _added && Server == this : null;
+        return (FindIntegrationByClassName(type, "Resource") ?? FindIntegrationByClassName(type, "ServerResource")) is { } row
+            ? row == _originalIntegration && Server == this
+            : null;
     }
 
     /// <summary>Finds the integration for a resource class, which is named after the method that adds it.</summary>
-    private static Integration? RowOf(string type, string ending) =>
-        type.EndsWith(ending, StringComparison.Ordinal) ? Integrations.Find("Add" + type[..^ending.Length]) : null;
+    private static HostingIntegration? FindIntegrationByClassName(string type, string suffix) =>
+        type.EndsWith(suffix, StringComparison.Ordinal) ? HostingIntegrations.Find("Add" + type[..^suffix.Length]) : null;
 
-    private void Set(Value value, [System.Runtime.CompilerServices.CallerMemberName] string member = "") =>
-        model.Program.Branches.Set(this, member, value);
+    private void SetMember(Value value, [System.Runtime.CompilerServices.CallerMemberName] string member = "") =>
+        model.Program.Branches.SetMember(this, member, value);
 }

@@ -12,59 +12,68 @@ internal sealed class AspireFormat : IManifestFormat
 
     public string Name => "aspire";
 
-    public bool IsCandidate(string path) => FileNames.IsJson(path);
+    public bool IsCandidate(string path) => ManifestFileExtensions.IsJson(path);
 
-    public bool Claims(ManifestFile file) => AspireManifest.IsOne(file);
+    public bool CanRead(ManifestFile file) => AspireManifest.IsManifest(file);
 
-    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)
+    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
     {
         var hosts = reading
-            .Files.Paths.Where(path => ProjectPrograms.IsAppHost(path, reading.Files))
+            .Files.Paths.Where(path => InfrastructureProjectDetector.IsAppHost(path, reading.Files))
             .Select(path => reading.Files.Open(path)!)
             .ToList();
         var manifests = claimed.ToLookup(manifest =>
-            Clouds.CloudRoot.Nearest(hosts, host => host.Path, manifest.Path).FirstOrDefault()
+            Clouds.CloudRootModule.FindNearest(hosts, host => host.Path, manifest.Path).FirstOrDefault()
         );
-        hosts.ForEach(host => reading.Isolate(host.Start, "reading an AppHost", () => ReadHost(host, manifests[host], reading)));
+        hosts.ForEach(host =>
+            reading.RunIsolated(host.Start, "reading an AppHost", () => ReadHost(host, manifests[host], reading))
+        );
         foreach (var manifest in manifests[null])
         {
-            var model = NewModel(new(manifest, reading.Files), reading, isPublished: true);
-            model.Evaluation.Try(null, () => AspireManifest.Fill(model));
-            Declare(model, isVariant: false, reading);
+            var model = CreateModel(new(manifest, reading.Files), reading, isPublished: true);
+            model.Evaluation.RunIsolated(null, () => AspireManifest.PopulateModel(model));
+            AddTarget(model, isVariant: false, reading);
         }
     }
 
-    private static void ReadHost(ManifestFile file, IEnumerable<ManifestFile> manifests, ManifestReading reading)
+    private static void ReadHost(ManifestFile file, IEnumerable<ManifestFile> manifests, ManifestScanContext reading)
     {
         var host = new AppHost(file, reading.Files);
-        var isPublished = !EnvironmentNames.AreSame(reading.Environment, Development);
-        foreach (var model in new[] { isPublished, false }.Distinct().Select(mode => NewModel(host, reading, mode)))
+        var isPublished = !EnvironmentNames.AreEquivalent(reading.Environment, Development);
+        foreach (var model in new[] { isPublished, false }.Distinct().Select(mode => CreateModel(host, reading, mode)))
         {
             model.Build();
-            model.MindsPublishing |= manifests.Any();
+            model.IsPublishAware |= manifests.Any();
             manifests
-                .Where(_ => model.IsPublished)
+                .Where(_ => model.IsPublishMode)
                 .ToList()
-                .ForEach(manifest => model.Evaluation.Try(manifest.Start, () => AspireManifest.Compare(manifest, model)));
-            reading.TakenNames.UnionWith(model.Configuration.Asked);
-            Declare(model, isVariant: model.IsPublished != isPublished, reading);
+                .ForEach(manifest =>
+                    model.Evaluation.RunIsolated(manifest.Start, () => AspireManifest.ReportMissingResources(manifest, model))
+                );
+            reading.AppHostConfigurationKeys.UnionWith(model.Configuration.RequestedKeys);
+            AddTarget(model, isVariant: model.IsPublishMode != isPublished, reading);
         }
     }
 
     /// <summary>Creates an empty model with the configuration of the given mode.</summary>
-    public static AppModel NewModel(AppHost host, ManifestReading reading, bool isPublished)
+    public static AppModel CreateModel(AppHost host, ManifestScanContext reading, bool isPublished)
     {
-        var evaluation = new Evaluation(reading, new(), "Aspire", host.File.Start);
-        evaluation.Open(host.File.Path);
+        var evaluation = new EvaluationContext(reading, new(), "Aspire", host.File.Start);
+        evaluation.OpenFile(host.File.Path);
         return new(
             host,
             evaluation,
-            new(host.Folder, isPublished ? reading.Environment : Development, reading.Stated.Parameters, evaluation),
+            new(
+                host.Folder,
+                isPublished ? reading.Environment : Development,
+                reading.ConfiguredDeployments.Parameters,
+                evaluation
+            ),
             isPublished
         );
     }
 
-    private static void Declare(AppModel model, bool isVariant, ManifestReading reading)
+    private static void AddTarget(AppModel model, bool isVariant, ManifestScanContext reading)
     {
         var (evaluation, host) = (model.Evaluation, model.Host);
         var (idSuffix, name) = isVariant ? ("@run", "run mode") : ("", host.Name);
@@ -74,26 +83,26 @@ internal sealed class AspireFormat : IManifestFormat
             Kind = TargetKind.Aspire,
             Name = name,
             IsVariant = isVariant,
-            Variant = model.IsPublished ? null : "run mode",
+            Variant = model.IsPublishMode ? null : "run mode",
             RenderedFrom = [host.File.Path],
         };
-        evaluation.Try(null, () => target = new AspireTarget(model, reading).Declare(target));
-        if (model.Configuration.TakenAsUnset.Count > 0)
+        evaluation.RunIsolated(null, () => target = new AspireTargetBuilder(model, reading).Build(target));
+        if (model.Configuration.KeysAssumedUnset.Count > 0)
         {
             evaluation.AddGap(
                 null,
-                $"no file sets {string.Join(", ", model.Configuration.TakenAsUnset.Select(key => $"'{key}'"))}, so the AppHost is analyzed with no value there; set one with '--parameters KEY=VALUE'",
+                $"no file sets {string.Join(", ", model.Configuration.KeysAssumedUnset.Select(key => $"'{key}'"))}, so the AppHost is analyzed with no value there; set one with '--parameters KEY=VALUE'",
                 GapKind.Note
             );
         }
 
         // If a cluster or cloud target also runs programs, the AppHost's gaps count only if the AppHost is analyzed.
-        var isAside =
+        var isSecondary =
             isVariant
             || reading.Targets.Exists(t =>
                 (t.IsCloud || t.Kind == TargetKind.Kubernetes) && t.Workloads.Any(w => !w.Containers.IsEmpty)
             );
-        if (!isAside)
+        if (!isSecondary)
         {
             reading.AddGaps(evaluation.Gaps);
         }
@@ -101,6 +110,6 @@ internal sealed class AspireFormat : IManifestFormat
         {
             reading.AddGaps(evaluation.Gaps.Select(gap => gap with { Kind = GapKind.Note, Deploys = null }));
         }
-        reading.AddTarget(target with { Gaps = isAside ? [.. evaluation.Gaps] : [] });
+        reading.AddTarget(target with { Gaps = isSecondary ? [.. evaluation.Gaps] : [] });
     }
 }

@@ -10,26 +10,26 @@ namespace Spof.Manifests.Aspire;
 /// </summary>
 internal sealed partial class PublishedFiles
 {
-    private readonly Dictionary<AppResource, WorkloadDeclaration> _twins = [];
+    private readonly Dictionary<AppResource, WorkloadDeclaration> _workloadByResource = [];
 
     /// <summary>Finds the published targets and removes them from <paramref name="reading"/>.</summary>
     /// <param name="resources">The resources of the app model.</param>
     /// <param name="infrastructure">The folder that the Azure Developer CLI deploys for the AppHost, or null.</param>
     /// <param name="reading">The results of the other manifest formats.</param>
-    public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructure, ManifestReading reading)
+    public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructure, ManifestScanContext reading)
     {
         var templates = resources.Where(r => r.Kind == ResourceKind.External).ToLookup(r => r.Path);
         var found = (
             from target in reading.Targets
             where resources.Count > 0 && target is { IsVariant: false, OtherEnvironment: null, Kind: not TargetKind.Aspire }
             let pairs = target
-                .Workloads.Select(w => (Workload: w, Resource: ResourceOf(w, target)))
+                .Workloads.Select(w => (Workload: w, Resource: FindMatchingResource(w, target)))
                 .Where(pair => pair.Resource is not null)
                 .DistinctBy(pair => pair.Resource)
                 .ToList()
             where
                 target.RenderedFrom.Any(path =>
-                    templates.Contains(path) || RootedPath.FoldersAround(path).Contains(infrastructure)
+                    templates.Contains(path) || RepositoryPath.GetAncestorFolders(path).Contains(infrastructure)
                 ) || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files))
             select (Target: target, Pairs: pairs)
         ).ToList();
@@ -38,27 +38,27 @@ internal sealed partial class PublishedFiles
         var copies = found.SelectMany(one => one.Pairs).ToLookup(pair => pair.Resource);
         foreach (var (target, pairs) in found.Where(one => one.Pairs.TrueForAll(pair => copies[pair.Resource].Count() == 1)))
         {
-            pairs.ForEach(pair => _twins[pair.Resource!] = pair.Workload);
+            pairs.ForEach(pair => _workloadByResource[pair.Resource!] = pair.Workload);
             reading.Targets.Remove(target);
             Targets.Add(target);
         }
 
-        AppResource? ResourceOf(WorkloadDeclaration workload, TargetDeclaration target)
+        AppResource? FindMatchingResource(WorkloadDeclaration workload, TargetDeclaration target)
         {
             var path = workload.At.At.Path;
-            var isAlone = target.IsCloud && target.Workloads.Count(w => w.At.At.Path == path) == 1;
+            var isOnlyWorkloadInFile = target.IsCloud && target.Workloads.Count(w => w.At.At.Path == path) == 1;
             string[] names =
             [
                 workload.Name,
                 workload.Id.Split('/', '.')[^1],
-                isAlone ? RootedPath.FileName(path).Split('.')[0] : "",
+                isOnlyWorkloadInFile ? RepositoryPath.GetFileName(path).Split('.')[0] : "",
             ];
-            return templates[isAlone ? path : ""]
+            return templates[isOnlyWorkloadInFile ? path : ""]
                 .Concat(
                     names
-                        .Select(Bare)
+                        .Select(NormalizeName)
                         .SelectMany(name =>
-                            resources.Where(r => r.IsProgram != workload.Containers.IsEmpty && Bare(r.Name) == name)
+                            resources.Where(r => r.IsProgram != workload.Containers.IsEmpty && NormalizeName(r.Name) == name)
                         )
                 )
                 .FirstOrDefault();
@@ -68,24 +68,25 @@ internal sealed partial class PublishedFiles
     public List<TargetDeclaration> Targets { get; } = [];
 
     /// <summary>The published workloads that correspond to no resource of the app model.</summary>
-    public IEnumerable<WorkloadDeclaration> Others => Targets.SelectMany(t => t.Workloads).Except(_twins.Values);
+    public IEnumerable<WorkloadDeclaration> UnmatchedWorkloads =>
+        Targets.SelectMany(t => t.Workloads).Except(_workloadByResource.Values);
 
     /// <summary>Returns the published workload for a resource, or null if there is none.</summary>
-    public WorkloadDeclaration? TwinOf(AppResource resource) => _twins.GetValueOrDefault(resource);
+    public WorkloadDeclaration? FindPublishedWorkload(AppResource resource) => _workloadByResource.GetValueOrDefault(resource);
 
-    private static string Bare(string name) => Decoration().Replace(name.ToLowerInvariant(), "");
+    private static string NormalizeName(string name) => GetNameDecorationRegex().Replace(name.ToLowerInvariant(), "");
 
-    private static bool IsGenerated(WorkloadDeclaration workload, FileSet files) =>
+    private static bool IsGenerated(WorkloadDeclaration workload, ScannedFiles files) =>
         workload
             .Containers.SelectMany(c => c.Environment, (_, s) => s.Key)
             .Append(workload.At.At.Path)
             .Append(files.Open(workload.At.At.Path)?.Text ?? "")
-            .Any(Signature().IsMatch);
+            .Any(GetPublisherSignatureRegex().IsMatch);
 
     [GeneratedRegex("-(deployment|statefulset|containerapp|website)$|[-_]")]
-    private static partial Regex Decoration();
+    private static partial Regex GetNameDecorationRegex();
 
     /// <summary>Matches text that Aspire publishers generate and that hand-written files do not contain.</summary>
     [GeneratedRegex(@"aspire-output/|aspire-resource-name|OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY|\.module\.bicep$")]
-    private static partial Regex Signature();
+    private static partial Regex GetPublisherSignatureRegex();
 }

@@ -9,27 +9,27 @@ namespace Spof.Manifests.Aspire;
 /// <param name="resource">A resource that is not part of another server.</param>
 /// <param name="environment">The compute environment of the resource, or null if the model specifies none.</param>
 /// <param name="publisher">The publisher that deploys the resource.</param>
-internal sealed class PublishedResource(AppModel model, AppResource resource, AppResource? environment, Publisher publisher)
+internal sealed class PublishedResource(AppModel model, AppResource resource, AppResource? environment, AspirePublisher publisher)
 {
-    private const string LossRule = "SPOF6011";
-    private const string StartRule = "SPOF6012";
+    private const string LostInPublishingRuleId = "SPOF6011";
+    private const string LostStartupGuaranteeRuleId = "SPOF6012";
 
     public AppResource Resource => resource;
 
-    public Publisher Publisher => publisher;
+    public AspirePublisher Publisher => publisher;
 
-    public ResourceContainer Container { get; } = new(model, resource);
+    public AspireContainerMapper Container { get; } = new(model, resource);
 
     public string Id => $"aspire:{resource.Name}";
 
     /// <summary>The instance count in the resource's Azure Developer CLI template, or a null value.</summary>
-    public Value InTemplate { get; init; } = Value.Null;
+    public Value TemplateReplicas { get; init; } = Value.Null;
 
     /// <summary>True if another resource of the same name may be deployed instead.</summary>
     public bool HasAlternative { get; init; }
 
     /// <summary>The reason why this deployment does not create the resource, or null if it does.</summary>
-    public string? WhyElsewhere
+    public string? NotDeployedReason
     {
         get
         {
@@ -39,7 +39,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                     ?? (resource.Path is null ? "the app model only references it" : "a template defines it");
             }
 
-            if (model.IsPublished && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment))
+            if (model.IsPublishMode && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment))
             {
                 return "the AppHost excludes it from publishing";
             }
@@ -49,11 +49,11 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 return "its manifest has only a connection string for it";
             }
 
-            return IsDropped ? $"{publisher.Name} does not deploy it" : null;
+            return IsDroppedByPublisher ? $"{publisher.Name} does not deploy it" : null;
         }
     }
 
-    public bool IsDropped =>
+    public bool IsDroppedByPublisher =>
         resource
             is {
                 IsProgram: true,
@@ -61,31 +61,37 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 IsExcluded.Data: not true,
                 Integration.IsForDevelopment: false
             }
-        && !publisher.Deploys(resource);
+        && !publisher.CanDeploy(resource);
 
     /// <summary>
     /// The object that was passed to the resource's publisher callback, with the changes that the callback made.
     /// </summary>
-    private Instance Written => resource.Part(publisher.Callback);
+    private InterpretedObject PublisherSettings => resource.GetOrCreateMemberObject(publisher.CustomizationMethodName);
 
-    private Value Stated =>
-        InTemplate.Or(OfAutoscaler).Or(Written.Find(publisher.ReplicasAt)).Or(IsScaleReplaced ? 1 : Value.Null);
+    private Value ExplicitReplicas =>
+        TemplateReplicas
+            .DefaultIfNull(AutoscalerMinReplicas)
+            .DefaultIfNull(PublisherSettings.FindByPath(publisher.ReplicaCountPath))
+            .DefaultIfNull(IsScaleReplaced ? 1 : Value.Null);
 
-    private Value OfAutoscaler =>
-        Written
-            .Part("AdditionalResources")
+    private Value AutoscalerMinReplicas =>
+        PublisherSettings
+            .GetOrCreateMemberObject("AdditionalResources")
             .Members.Values.Select(added => added.Data)
-            .OfType<Instance>()
-            .Select(added => added.Find("Spec.MinReplicas"))
-            .FirstOrDefault(least => !least.IsNull, Value.Null);
+            .OfType<InterpretedObject>()
+            .Select(added => added.FindByPath("Spec.MinReplicas"))
+            .FirstOrDefault(minReplicas => !minReplicas.IsNull, Value.Null);
 
     /// <summary>True if the callback replaced the scale object, which discards the values that the publisher set.</summary>
-    private bool IsScaleReplaced => Written.Find("Template.Scale").Data is Instance { Type: not ResourceCalls.ScaleOfPublisher };
+    private bool IsScaleReplaced =>
+        PublisherSettings.FindByPath("Template.Scale").Data
+            is InterpretedObject { Type: not ResourceBuilderCallHandler.DefaultScaleTypeName };
 
-    private Value Replicas => Stated.Or(publisher.KeepsReplicas ? resource.Replicas : Value.Null).Or(1);
+    private Value Replicas =>
+        ExplicitReplicas.DefaultIfNull(publisher.SupportsReplicas ? resource.Replicas : Value.Null).DefaultIfNull(1);
 
-    private (ComponentKind Kind, string Technology)? Store =>
-        ProductImages.ProductFromImage(Container.Image ?? resource.Integration.Type ?? "") is { } product
+    private (ComponentKind Kind, string Technology)? StoreProduct =>
+        ProductImages.FindProductByImage(Container.Image ?? resource.Integration.Type ?? "") is { } product
         && product.Kind.IsStore()
             ? product
             : null;
@@ -95,19 +101,19 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     {
         get
         {
-            if (publisher != Publisher.Kubernetes)
+            if (publisher != AspirePublisher.Kubernetes)
             {
-                return publisher.Volumes;
+                return publisher.DefaultVolumeKind;
             }
 
-            if (resource.HasClaim)
+            if (resource.HasPersistentVolumeClaim)
             {
                 return VolumeKind.Claim;
             }
 
-            return environment!.Infrastructure.Find("DefaultStorageType").Text?.ToLowerInvariant() switch
+            return environment!.Infrastructure.FindByPath("DefaultStorageType").Text?.ToLowerInvariant() switch
             {
-                null or "emptydir" => publisher.Volumes,
+                null or "emptydir" => publisher.DefaultVolumeKind,
                 "hostpath" => VolumeKind.Host,
                 _ => VolumeKind.Claim,
             };
@@ -115,22 +121,25 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     }
 
     /// <summary>Converts the resource to the cloud resource that is deployed for it, or returns null if there is none.</summary>
-    public CloudResource? ToCloud()
+    public CloudResource? ToCloudResource()
     {
-        if (WhyElsewhere is not null || (resource.IsProgram ? publisher.CloudType : resource.Integration.Type) is not { } type)
+        if (
+            NotDeployedReason is not null
+            || (resource.IsProgram ? publisher.CloudResourceType : resource.Integration.Type) is not { } type
+        )
         {
             return null;
         }
 
-        var properties = Provisioning
-            .ToData(new(resource.IsProgram ? Written : resource.Infrastructure), model.Program)
-            .Or(Value.MapOf());
+        var properties = AzureProvisioning
+            .ToData(new(resource.IsProgram ? PublisherSettings : resource.Infrastructure), model.Program)
+            .DefaultIfNull(Value.CreateMap());
         properties.Entries["Name"] = resource.Name;
         if (resource.IsProgram)
         {
-            var scale = properties.Section("Template").Section("Scale");
-            scale.Entries["MinReplicas"] = Provisioning.ToData(Replicas, model.Program);
-            scale.Entries["MaxReplicas"] = Store is null ? scale["MaxReplicas"] : scale["MinReplicas"];
+            var scale = properties.GetOrCreateMap("Template").GetOrCreateMap("Scale");
+            scale.Entries["MinReplicas"] = AzureProvisioning.ToData(Replicas, model.Program);
+            scale.Entries["MaxReplicas"] = StoreProduct is null ? scale["MaxReplicas"] : scale["MinReplicas"];
             properties.Entries["EnvironmentId"] = properties.Entries["ServerFarmId"] = environment is null
                 ? null
                 : $"aspire:{environment.Name}";
@@ -141,31 +150,35 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
 
     /// <summary>Creates the workload declaration for the resource.</summary>
     /// <param name="scope">The name resolution scope of the target.</param>
-    /// <param name="inCloud">The workload that the cloud catalog derives from <see cref="ToCloud"/>, or null.</param>
-    /// <param name="inFiles">The matching workload in the published files, which takes precedence, or null.</param>
-    public WorkloadDeclaration Declare(string scope, WorkloadDeclaration? inCloud, WorkloadDeclaration? inFiles)
+    /// <param name="cloudWorkload">The workload that the cloud catalog derives from <see cref="ToCloudResource"/>, or null.</param>
+    /// <param name="publishedWorkload">The matching workload in the published files, which takes precedence, or null.</param>
+    public WorkloadDeclaration CreateWorkload(
+        string scope,
+        WorkloadDeclaration? cloudWorkload,
+        WorkloadDeclaration? publishedWorkload
+    )
     {
-        var workload = inFiles
-            ?? Doubted(inCloud is null ? OnPlatform() : InCloud(inCloud)) with
+        var workload = publishedWorkload
+            ?? MarkUnknownIfUncertain(cloudWorkload is null ? CreatePlatformWorkload() : AdaptCloudWorkload(cloudWorkload)) with
             {
                 Scope = scope,
                 At = resource.ToEvidence(),
             };
-        var own = Container.Declare(publisher.KeepsProbes);
-        if (inFiles?.Containers is [var written, ..])
+        var container = Container.CreateDeclaration(publisher.SupportsProbes);
+        if (publishedWorkload?.Containers is [var publishedContainer, ..])
         {
-            var isKnown = written.Environment.ToLookup(s =>
+            var isKnown = publishedContainer.Environment.ToLookup(s =>
                 s.UnknownReason is null && s.Endpoints.Any(e => !e.Host.AsSpan().ContainsAny("${"))
             );
-            own = own with
+            container = container with
             {
-                Probes = written.Probes,
-                Resources = written.Resources,
+                Probes = publishedContainer.Probes,
+                Resources = publishedContainer.Resources,
                 Environment =
                 [
                     .. isKnown[true]
-                        .Concat(own.Environment)
-                        .Concat(isKnown[false].Where(s => s.Plain is not null))
+                        .Concat(container.Environment)
+                        .Concat(isKnown[false].Where(s => s.NonSecretValue is not null))
                         .DistinctBy(s => s.Key),
                 ],
             };
@@ -175,46 +188,51 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             other.Waits.Exists(wait => wait.Other == resource && wait.Until == StartCondition.Completed)
         );
         var role = isAwaitedToComplete ? WorkloadRole.Job : resource.Role;
-        var deployerName = inFiles is null ? publisher.Name : "the published file";
-        var skipComparison = (publisher.Platform is null && inFiles is null) || (WhyElsewhere is not null && !IsDropped);
-        var differences = skipComparison ? [] : Differences(workload, own, deployerName);
+        var deployerName = publishedWorkload is null ? publisher.Name : "the published file";
+        var skipComparison =
+            (publisher.Platform is null && publishedWorkload is null) || (NotDeployedReason is not null && !IsDroppedByPublisher);
+        var differences = skipComparison ? [] : FindDifferencesFromModel(workload, container, deployerName);
         return workload with
         {
             Name = resource.Name,
-            Kind = Store?.Kind ?? workload.Kind,
-            Technology = Store?.Technology ?? workload.Technology,
-            Containers = resource.IsProgram && (WhyElsewhere is null || IsDropped) ? [own] : [],
+            Kind = StoreProduct?.Kind ?? workload.Kind,
+            Technology = StoreProduct?.Technology ?? workload.Technology,
+            Containers = resource.IsProgram && (NotDeployedReason is null || IsDroppedByPublisher) ? [container] : [],
             Role = role,
-            Checks = [.. workload.Checks, .. differences],
+            FailedChecks = [.. workload.FailedChecks, .. differences],
         };
     }
 
-    private static Count CountOf(Value number) =>
+    private static Count ToCount(Value number) =>
         number switch
         {
-            { Unknown: null } when ushort.TryParse(number.Text, out var exact) => Count.Exactly(exact),
-            { Unknown: { Options: [_, ..] options } doubt }
-                when options.Select(option => CountOf(option.Or(1)).Min ?? 0).ToList() is var all => new(
+            { Unknown: null } when ushort.TryParse(number.Text, out var exact) => Count.FromExact(exact),
+            { Unknown: { PossibleValues: [_, ..] options } unknown }
+                when options.Select(option => ToCount(option.DefaultIfNull(1)).Min ?? 0).ToList() is var all => new(
                 all.Min() > 1 ? all.Min() : null,
                 all.Max(),
-                doubt.Reason
+                unknown.Reason
             ),
-            _ => Count.Unknown(number.Unknown?.Reason ?? "the number of replicas is not in the scanned files"),
+            _ => Count.CreateUnknown(number.Unknown?.Reason ?? "the number of replicas is not in the scanned files"),
         };
 
     private string? FindUnknownDeploymentReason(WorkloadDeclaration workload)
     {
-        if ((WhyElsewhere ?? resource.UnknownReason) is { } reason)
+        if ((NotDeployedReason ?? resource.UnknownReason) is { } reason)
         {
             return reason;
         }
 
-        if (publisher == Publisher.AppService && resource.IsProgram && environment?.UnknownReason is { } environmentReason)
+        if (publisher == AspirePublisher.AppService && resource.IsProgram && environment?.UnknownReason is { } environmentReason)
         {
             return environmentReason;
         }
 
-        if (resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource)))
+        if (
+            resource.IsProgram
+            && StoreProduct is null
+            && (publisher == AspirePublisher.Unknown || !publisher.CanDeploy(resource))
+        )
         {
             return "it is unknown how its publisher deploys it";
         }
@@ -225,25 +243,25 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     }
 
     /// <summary>Marks the redundancy as unknown if the resource may not be deployed, or may be deployed differently.</summary>
-    private WorkloadDeclaration Doubted(WorkloadDeclaration workload) =>
+    private WorkloadDeclaration MarkUnknownIfUncertain(WorkloadDeclaration workload) =>
         FindUnknownDeploymentReason(workload) is { } reason
             ? workload with
             {
-                Instances = Count.Unknown(reason),
+                Instances = Count.CreateUnknown(reason),
                 InstancesAt = resource.ToEvidence(),
                 Replication = null,
-                Checks = [],
+                FailedChecks = [],
                 Cloud = null,
                 InstanceFix = null,
-                Repair = SelfRepair.Unknown,
+                Repair = SelfHealingPolicy.Unknown,
             }
             : workload;
 
-    private WorkloadDeclaration OnPlatform()
+    private WorkloadDeclaration CreatePlatformWorkload()
     {
-        var (isCompose, isCluster) = (publisher == Publisher.Compose, publisher == Publisher.Kubernetes);
+        var (isCompose, isCluster) = (publisher == AspirePublisher.Compose, publisher == AspirePublisher.Kubernetes);
         PlacementDeclaration placement = isCompose
-            ? new() { Host = environment!.Name, LimitedBy = [new(DomainKind.Host, environment.ToEvidence())] }
+            ? new() { Host = environment!.Name, Restrictions = [new(FailureDomainKind.Host, environment.ToEvidence())] }
             : new();
         return new()
         {
@@ -252,14 +270,18 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             Scope = "",
             SourceKind = $"{resource.Kind}",
             At = resource.ToEvidence(),
-            Instances = CountOf(Replicas),
-            InstancesAt = resource.ToEvidence(Replicas.At, $"'{resource.Name}', instances: {CountOf(Replicas)}"),
-            InstanceFix = SecondInstance(),
-            Volumes = Container.VolumesAs(VolumeKind),
+            Instances = ToCount(Replicas),
+            InstancesAt = resource.ToEvidence(Replicas.At, $"'{resource.Name}', instances: {ToCount(Replicas)}"),
+            InstanceFix = CreateRedundancyRemedy(),
+            Volumes = Container.CreateVolumes(VolumeKind),
             Placement = placement,
-            Repair = Written.Find("Restart").Or(Written.Find("Deploy.RestartPolicy")).Data is not (null or "no")
-                ? SelfRepair.OnExit
-                : publisher.Repair,
+            Repair = PublisherSettings
+                .FindByPath("Restart")
+                .DefaultIfNull(PublisherSettings.FindByPath("Deploy.RestartPolicy"))
+                .Data
+                is not (null or "no")
+                ? SelfHealingPolicy.OnExit
+                : publisher.RestartBehavior,
             Update = (isCompose, isCluster) switch
             {
                 (true, _) => UpdateStyle.AllAtOnce,
@@ -268,24 +290,26 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             },
             Relocation = (isCompose, isCluster) switch
             {
-                (true, _) => Relocation.None,
-                (_, false) => Relocation.Unknown,
-                (_, true) when Store is null => Relocation.Elsewhere,
-                _ => Relocation.OnceHostIsGone,
+                (true, _) => RelocationPolicy.None,
+                (_, false) => RelocationPolicy.Unknown,
+                (_, true) when StoreProduct is null => RelocationPolicy.Elsewhere,
+                _ => RelocationPolicy.OnceHostIsGone,
             },
         };
     }
 
-    private WorkloadDeclaration InCloud(WorkloadDeclaration workload)
+    private WorkloadDeclaration AdaptCloudWorkload(WorkloadDeclaration workload)
     {
         if (resource.IsProgram)
         {
             return workload with
             {
                 Cloud = workload.Cloud! with { IsWorker = false },
-                InstanceFix = SecondInstance(),
-                Volumes = Container.VolumesAs(VolumeKind),
-                Checks = workload.Checks.RemoveAll(check => check.Concept == "paas.health-check" && resource.Probes.Count > 0),
+                InstanceFix = CreateRedundancyRemedy(),
+                Volumes = Container.CreateVolumes(VolumeKind),
+                FailedChecks = workload.FailedChecks.RemoveAll(check =>
+                    check.Concept == "paas.health-check" && resource.Probes.Count > 0
+                ),
             };
         }
 
@@ -300,20 +324,20 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         };
     }
 
-    private Remedy SecondInstance()
+    private Remedy CreateRedundancyRemedy()
     {
-        if (Store is not null)
+        if (StoreProduct is not null)
         {
             return new(
-                $"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for an external server.",
+                $"Publish it as a service with a standby: {(resource.Integration.ManagedServiceMethod is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for an external server.",
                 "Aspire deploys a data store as one container. A second container would not replicate its data."
             );
         }
 
         if (
             resource.Replicas.Data is > 1L
-            && !publisher.KeepsReplicas
-            && publisher.SecondInstance is { Change: var change } remedy
+            && !publisher.SupportsReplicas
+            && publisher.AddReplicaRemedy is { Change: var change } remedy
         )
         {
             return remedy with
@@ -322,20 +346,24 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             };
         }
 
-        return resource.Kind == ResourceKind.Project && publisher.KeepsReplicas && Stated.IsNull
+        return resource.Kind == ResourceKind.Project && publisher.SupportsReplicas && ExplicitReplicas.IsNull
             ? new("Add 'WithReplicas(2)' in the AppHost.")
-            : publisher.SecondInstance;
+            : publisher.AddReplicaRemedy;
     }
 
-    private IEnumerable<ConceptCheck> Differences(WorkloadDeclaration deployed, ContainerDeclaration container, string maker)
+    private IEnumerable<ConceptCheck> FindDifferencesFromModel(
+        WorkloadDeclaration deployed,
+        ContainerDeclaration container,
+        string deployerName
+    )
     {
-        if (IsDropped)
+        if (IsDroppedByPublisher)
         {
-            yield return Difference(
-                LossRule,
+            yield return CreateDifferenceCheck(
+                LostInPublishingRuleId,
                 "resource",
                 null,
-                $"is in the app model, but {maker} does not deploy it",
+                $"is in the app model, but {deployerName} does not deploy it",
                 resource.HasImage
                     ? "Use a managed service for it, or another compute environment."
                     : "Add 'PublishAsDockerFile', or 'ExcludeFromManifest' if it is only for development."
@@ -345,91 +373,91 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
 
         if (!resource.IsConnectionString.IsNull)
         {
-            yield return Difference(
-                LossRule,
+            yield return CreateDifferenceCheck(
+                LostInPublishingRuleId,
                 "connection string",
                 resource.IsConnectionString.At,
-                $"is a connection string in the app model, but {maker} deploys it as one container",
+                $"is a connection string in the app model, but {deployerName} deploys it as one container",
                 "Call 'AddConnectionString' in publish mode. 'PublishAsConnectionString' changes only the manifest."
             );
         }
 
         if (
-            resource.Replicas is { Unknown: null, Data: long asked }
-            && deployed.Instances.Min is { } runs
-            && (runs < asked || (asked == 0 && runs > 0))
+            resource.Replicas is { Unknown: null, Data: long requestedCount }
+            && deployed.Instances.Min is { } deployedCount
+            && (deployedCount < requestedCount || (requestedCount == 0 && deployedCount > 0))
         )
         {
-            yield return Difference(
-                LossRule,
+            yield return CreateDifferenceCheck(
+                LostInPublishingRuleId,
                 "replicas",
                 resource.Replicas.At,
-                $"has {asked} replicas in the app model, but {maker} deploys {runs}",
-                $"{publisher.SecondInstance}"
+                $"has {requestedCount} replicas in the app model, but {deployerName} deploys {deployedCount}",
+                $"{publisher.AddReplicaRemedy}"
             );
         }
 
         if (
-            Container.VolumesAs(VolumeKind.Claim).FirstOrDefault(v => v.MayKeepData) is { } volume
+            Container.CreateVolumes(VolumeKind.Claim).FirstOrDefault(v => v.CanHoldPersistentData) is { } volume
             && deployed.Volumes.Any(v => v.Kind == VolumeKind.Ephemeral)
-            && !deployed.Volumes.Any(v => v.MayKeepData)
+            && !deployed.Volumes.Any(v => v.CanHoldPersistentData)
         )
         {
             var (replacement, volumeFix) =
-                publisher == Publisher.Kubernetes
+                publisher == AspirePublisher.Kubernetes
                     ? ("an emptyDir", "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment.")
                     : ("none", "Keep the data in a storage account or a database.");
-            yield return Difference(
-                LossRule,
+            yield return CreateDifferenceCheck(
+                LostInPublishingRuleId,
                 "volume",
                 volume.At.At,
-                $"has a volume in the app model, but {maker} gives it {replacement}, so its data is lost with the instance",
+                $"has a volume in the app model, but {deployerName} gives it {replacement}, so its data is lost with the instance",
                 volumeFix
             );
         }
 
         // A publisher callback or another container in the model may add the sidecar.
         if (
-            publisher.DropsSidecars
+            publisher.IgnoresDaprSidecars
             && !resource.Sidecar.IsNull
             && deployed.Dapr is null
-            && Written.IsBlank
+            && PublisherSettings.IsEmptyPlaceholder
             && !model.Resources.Exists(other => other.Image.Text?.Contains("daprd", StringComparison.Ordinal) == true)
         )
         {
-            yield return Difference(
-                LossRule,
+            yield return CreateDifferenceCheck(
+                LostInPublishingRuleId,
                 "sidecar",
                 resource.Sidecar.At,
-                $"has a Dapr sidecar in the app model, but {maker} deploys none, so all Dapr calls fail",
-                publisher == Publisher.Kubernetes
+                $"has a Dapr sidecar in the app model, but {deployerName} deploys none, so all Dapr calls fail",
+                publisher == AspirePublisher.Kubernetes
                     ? "Add the Dapr annotations to its pod in 'PublishAsKubernetesService', and deploy the components."
                     : "Add 'daprd' as a container in publish mode, or use Container Apps."
             );
         }
 
         if (
-            resource.Waits.FindAll(wait => publisher.Waits is null || wait.Until == StartCondition.Healthy)
-                is [var first, ..] lost
+            resource.Waits.FindAll(wait => publisher.WaitForCondition is null || wait.Until == StartCondition.Healthy)
+                is [var first, ..] lostWaits
             && !deployed.DependsOn.Any(order => order.Condition == StartCondition.Healthy)
         )
         {
-            yield return Difference(
-                StartRule,
+            yield return CreateDifferenceCheck(
+                LostStartupGuaranteeRuleId,
                 "start order",
                 first.At,
-                $"waits for {ListBriefly(lost.Select(wait => wait.Other.Name))} in the app model, but {maker} {(publisher.Waits is null ? "has no startup order" : "does not wait for health checks")}",
+                $"waits for {ListBriefly(lostWaits.Select(wait => wait.Other.Name))} in the app model, but {deployerName} {(publisher.WaitForCondition is null ? "has no startup order" : "does not wait for health checks")}",
                 "Retry at startup until its dependencies are available."
             );
         }
 
-        if (resource.HasHealthCheck.Data is true && container.Probes.IsEmpty && publisher.KeepsProbes)
+        if (resource.HasHealthCheck.Data is true && container.Probes.IsEmpty && publisher.SupportsProbes)
         {
-            yield return Difference(
-                StartRule,
+            yield return CreateDifferenceCheck(
+                LostStartupGuaranteeRuleId,
                 "health check",
                 resource.HasHealthCheck.At,
-                $"has a health check in the app model, but {maker} creates no probe for it",
+                $"has a health check in the app model, but {deployerName} creates no probe for it",
                 "Add 'WithHttpProbe' for readiness and liveness."
             );
         }
@@ -442,12 +470,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         return quoted.Length <= 2 ? string.Join(", ", quoted) : $"{quoted[0]} and {quoted.Length - 1} more";
     }
 
-    private ConceptCheck Difference(string rule, string what, SourcePosition? at, string problem, string fix) =>
+    private ConceptCheck CreateDifferenceCheck(string rule, string aspect, SourcePosition? at, string problem, string fix) =>
         new(
-            "aspire." + what.Replace(' ', '-'),
+            "aspire." + aspect.Replace(' ', '-'),
             rule,
             problem,
-            resource.ToEvidence(at, $"the {what} of '{resource.Name}' in the app model")
+            resource.ToEvidence(at, $"the {aspect} of '{resource.Name}' in the app model")
         )
         {
             Fix = fix,

@@ -10,32 +10,32 @@ namespace Spof.Manifests.Clouds;
 /// <summary>
 /// Reads an <c>azure.yaml</c> file of the Azure Developer CLI, which maps projects to resources and can declare those resources.
 /// </summary>
-internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestReading reading)
+internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestScanContext reading)
 {
     private readonly YamlNode? _root = file.Yaml.Documents.FirstOrDefault();
 
     /// <summary>Gets the folder of the infrastructure templates, or null if it is outside the scanned tree.</summary>
-    public string? Infrastructure => RootedPath.Resolve(file.Folder, _root?.Find("infra", "path")?.Text ?? "infra");
+    public string? InfrastructureFolder => RepositoryPath.Resolve(file.Folder, _root?.Find("infra", "path")?.Text ?? "infra");
 
     private IReadOnlyList<YamlEntry> Services => _root?["services"]?.Entries ?? [];
 
-    public static IEnumerable<AzureDeveloperProject> All(ManifestReading reading) =>
+    public static IEnumerable<AzureDeveloperProject> FindAll(ManifestScanContext reading) =>
         reading
-            .Files.Paths.Where(path => RootedPath.FileName(path) is "azure.yaml" or "azure.yml")
+            .Files.Paths.Where(path => RepositoryPath.GetFileName(path) is "azure.yaml" or "azure.yml")
             .Select(reading.Files.Open)
             .OfType<ManifestFile>()
-            .Where(found => TextLines.HasKey(found.Text, "services"))
+            .Where(found => TextLines.HasTopLevelKey(found.Text, "services"))
             .Select(found => new AzureDeveloperProject(found, reading));
 
     /// <summary>
     /// Reads <c>minReplicas</c> from the template that <c>azd infra generate</c> writes for an AppHost resource. Returns
     /// <see cref="Value.Null"/> if there is no such template or setting.
     /// </summary>
-    public static Value ReplicasInTemplate(string folder, string resource, Evaluation evaluation)
+    public static Value ReadMinReplicasFromTemplate(string folder, string resource, EvaluationContext evaluation)
     {
         if (
-            evaluation.Open(RootedPath.Join(folder, $"infra/{resource}.tmpl.yaml")) is not { } template
-            || MinReplicas().Match(template.Text) is not { Success: true } match
+            evaluation.OpenFile(RepositoryPath.Join(folder, $"infra/{resource}.tmpl.yaml")) is not { } template
+            || GetMinReplicasRegex().Match(template.Text) is not { Success: true } match
         )
         {
             return Value.Null;
@@ -43,16 +43,18 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
 
         Value replicas = long.TryParse(match.Groups[1].Value, out var count)
             ? count
-            : evaluation.Symbols.Unknown(template.Path, "its template computes the number of replicas");
+            : evaluation.Symbols.GetOrCreateUnknown(template.Path, "its template computes the number of replicas");
         var line = template.Text.AsSpan(0, match.Index).Count('\n') + 1;
         return replicas with { At = new(template.Path, line) };
     }
 
-    public bool Deploys(string project) =>
-        Services.Any(service => ProjectOf(service) is { } own && (own == project || own == RootedPath.Folder(project)));
+    public bool DeploysProject(string project) =>
+        Services.Any(service =>
+            GetProjectPath(service) is { } own && (own == project || own == RepositoryPath.GetFolder(project))
+        );
 
     /// <summary>Links each service's project to the workload that runs it. Reports a gap for a service without one.</summary>
-    public void Join()
+    public void LinkServicesToWorkloads()
     {
         reading.AddInput(file.Path, "azure developer cli");
         reading.AddGaps(file.Yaml.Errors.Select(error => error.ToGap()));
@@ -63,7 +65,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
             {
                 reading.AddGap(
                     new(
-                        service.KeyAt,
+                        service.KeyPosition,
                         $"Azure Developer CLI: no resource that runs the service '{service.Key}' was found in the scanned files."
                     )
                     {
@@ -75,7 +77,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
     }
 
     [GeneratedRegex(@"^ *minReplicas: *(\S*)", RegexOptions.Multiline)]
-    private static partial Regex MinReplicas();
+    private static partial Regex GetMinReplicasRegex();
 
     private static WorkloadDeclaration WithBuild(WorkloadDeclaration workload, BuildDeclaration? build) =>
         workload.Containers is [var first, ..]
@@ -88,11 +90,11 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
     /// <summary>Sets the service's project as the build of each workload that runs it. Returns false if there is none.</summary>
     private bool TryLinkService(YamlEntry service)
     {
-        var project = ProjectOf(service);
+        var project = GetProjectPath(service);
         var build = project is null
             ? null
             : new BuildDeclaration(
-                RootedPath.Folder(project),
+                RepositoryPath.GetFolder(project),
                 "",
                 null,
                 [project],
@@ -102,7 +104,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
         var isFound = false;
         foreach (var (index, target) in reading.Targets.Index().ToList())
         {
-            var hosts = target.Workloads.Where(workload => Runs(service, workload, target)).ToHashSet();
+            var hosts = target.Workloads.Where(workload => IsHostedByWorkload(service, workload, target)).ToHashSet();
             isFound |= hosts.Count > 0;
             reading.Targets[index] = target with
             {
@@ -116,24 +118,27 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
     private bool IsAppHost(YamlEntry service) =>
         reading.Targets.Exists(t =>
             t.Kind == TargetKind.Aspire
-            && (ProjectOf(service) == t.RenderedFrom[0] || ProjectOf(service) == RootedPath.Folder(t.RenderedFrom[0]))
+            && (
+                GetProjectPath(service) == t.RenderedFrom[0]
+                || GetProjectPath(service) == RepositoryPath.GetFolder(t.RenderedFrom[0])
+            )
         );
 
     /// <summary>Declares the <c>resources:</c> section, unless infrastructure templates or an AppHost override it.</summary>
     private void DeclareResources()
     {
-        var module = RootedPath.Join(Infrastructure ?? "", _root?.Find("infra", "module")?.Text ?? "main") + ".";
+        var module = RepositoryPath.Join(InfrastructureFolder ?? "", _root?.Find("infra", "module")?.Text ?? "main") + ".";
         if (
             _root?["resources"] is not { } resourcesNode
-            || Infrastructure is null
+            || InfrastructureFolder is null
             || Services.Any(IsAppHost)
-            || reading.Files.In(Infrastructure).Any(path => path.StartsWith(module, StringComparison.Ordinal))
+            || reading.Files.GetPathsInFolder(InfrastructureFolder).Any(path => path.StartsWith(module, StringComparison.Ordinal))
         )
         {
             return;
         }
 
-        var evaluation = new Evaluation(reading, new(), "Azure Developer CLI", file.Start);
+        var evaluation = new EvaluationContext(reading, new(), "Azure Developer CLI", file.Start);
         var target = new TargetDeclaration
         {
             Id = $"azd:{file.Folder}".TrimEnd(':'),
@@ -141,11 +146,11 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
             Name = file.Path,
             RenderedFrom = [file.Path],
         };
-        evaluation.Try(null, () =>
+        evaluation.RunIsolated(null, () =>
         {
-            var entries = evaluation.Budget.Walk(YamlConversion.Plain.ToValue(resourcesNode)).Entries;
-            var resources = new AzureDeveloperResources(entries, evaluation).Declare();
-            target = new CloudTarget(resources, evaluation).Declare(target);
+            var entries = evaluation.Budget.SpendOnTraversal(YamlValueConverter.Default.ToValue(resourcesNode)).Entries;
+            var resources = new AzureDeveloperResourceMapper(entries, evaluation).CreateResources();
+            target = new CloudTargetBuilder(resources, evaluation).Build(target);
         });
         reading.AddGaps(evaluation.Gaps);
         if (!target.Workloads.IsEmpty)
@@ -155,18 +160,18 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
     }
 
     /// <summary>Returns the project file of a service, or its folder if the service is not a .NET project.</summary>
-    private string? ProjectOf(YamlEntry service)
+    private string? GetProjectPath(YamlEntry service)
     {
-        var path = RootedPath.Resolve(file.Folder, service.Value["project"]?.Text ?? "/");
-        return AppHost.ProjectAt(path, reading.Files) ?? path;
+        var path = RepositoryPath.Resolve(file.Folder, service.Value["project"]?.Text ?? "/");
+        return AppHost.FindProjectAt(path, reading.Files) ?? path;
     }
 
-    private bool Runs(YamlEntry service, WorkloadDeclaration workload, TargetDeclaration target)
+    private bool IsHostedByWorkload(YamlEntry service, WorkloadDeclaration workload, TargetDeclaration target)
     {
         var isInThisProject = target
             .RenderedFrom.Append(workload.At.At.Path)
-            .SelectMany(RootedPath.FoldersAround)
-            .Any(folder => folder == file.Folder || folder == Infrastructure);
+            .SelectMany(RepositoryPath.GetAncestorFolders)
+            .Any(folder => folder == file.Folder || folder == InfrastructureFolder);
         if (!isInThisProject)
         {
             return false;
@@ -183,7 +188,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
             return false;
         }
 
-        return cloud.AzdService is { } serviceTag
+        return cloud.AzdServiceName is { } serviceTag
             ? serviceTag == service.Key
             : workload.Name == (service.Value["resourceName"]?.Text ?? service.Key);
     }

@@ -18,16 +18,16 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
     /// <summary>
     /// Gets the reason why it is unknown whether or how often the resource is deployed, or null if it is known.
     /// </summary>
-    public Doubt? Existence { get; init; }
+    public UnknownValueInfo? ExistenceUncertainty { get; init; }
 
     /// <summary>Gets a function that returns the region of the resource's provider or stack.</summary>
-    public Func<Value> Region { get; init; } = () => Value.Null;
+    public Func<Value> GetRegion { get; init; } = () => Value.Null;
 
     /// <summary>Gets the resource group, which distinguishes resources that have the same key.</summary>
-    public string? Group { get; init; }
+    public string? ResourceGroup { get; init; }
 
     /// <summary>Gets a value indicating whether a current Terraform plan must agree with the resource as written.</summary>
-    public bool IsAsWritten { get; init; }
+    public bool MustMatchPlan { get; init; }
 }
 
 /// <summary>Represents parameter files that are used together.</summary>
@@ -35,7 +35,7 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
 /// <param name="Paths">The file paths. Later files override earlier ones.</param>
 internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string> Paths)
 {
-    private static readonly string[] PlainWords =
+    private static readonly string[] GenericFileNameWords =
     [
         "tfvars",
         "json",
@@ -59,19 +59,19 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
     public IReadOnlyList<ParameterSet> Alternatives { get; init; } = [];
 
     /// <summary>Creates a set for one file. The variant name is the part of its path that the template's path lacks.</summary>
-    public static ParameterSet OfFile(string path, string template)
+    public static ParameterSet FromFile(string path, string templatePath)
     {
-        var ignoredWords = template.Split('/', '.', '-', '_').Concat(PlainWords);
-        var distinctiveWords = RootedPath
-            .FileName(path)
+        var ignoredWords = templatePath.Split('/', '.', '-', '_').Concat(GenericFileNameWords);
+        var distinctiveWords = RepositoryPath
+            .GetFileName(path)
             .Split('.', '-', '_')
             .Except(ignoredWords, StringComparer.OrdinalIgnoreCase);
         var name = string.Join('-', distinctiveWords);
-        var environmentFolder = RootedPath
-            .Folder(path)
+        var environmentFolder = RepositoryPath
+            .GetFolder(path)
             .Split('/')
-            .Except(template.Split('/'))
-            .LastOrDefault(segment => EnvironmentNames.NameIn(segment, "?") is not null);
+            .Except(templatePath.Split('/'))
+            .LastOrDefault(segment => EnvironmentNames.FindEnvironmentName(segment, "?") is not null);
         var variant = $"{environmentFolder}-{name}".Trim('-');
         return new(variant.Length > 0 ? variant : null, path);
     }
@@ -82,33 +82,43 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
 /// <param name="Format">The display name of its format.</param>
 /// <param name="Path">The template file, or the first file of a module.</param>
 /// <param name="Name">The folder of a module, or the path of a template without its extension.</param>
-/// <param name="Evaluate">The action that evaluates the root into a deployment.</param>
-internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, string Name, Action<CloudDeployment> Evaluate)
+/// <param name="EvaluateDeployment">The action that evaluates the root into a deployment.</param>
+internal sealed record CloudRootModule(
+    TargetKind Kind,
+    string Format,
+    string Path,
+    string Name,
+    Action<CloudDeployment> EvaluateDeployment
+)
 {
     /// <summary>Gets the parameter sets found for this root in the scanned files.</summary>
-    public IReadOnlyList<ParameterSet> Parameters { get; init; } = [];
+    public IReadOnlyList<ParameterSet> DiscoveredParameterSets { get; init; } = [];
 
     /// <summary>Gets the paths of the root's own files, excluding its child modules.</summary>
-    public IReadOnlyList<string> Sources { get; init; } = [Path];
+    public IReadOnlyList<string> SourcePaths { get; init; } = [Path];
 
     /// <summary>Gets the parameter files that the user specified, or null if the user did not configure this root.</summary>
-    public IReadOnlyList<string>? Stated { get; init; }
+    public IReadOnlyList<string>? ExplicitParameterFiles { get; init; }
 
     /// <summary>Returns the candidates that share the most folders with a path, preferring the least deeply nested.</summary>
-    public static IEnumerable<T> Nearest<T>(IEnumerable<T> all, Func<T, string> pathOf, string path)
+    public static IEnumerable<T> FindNearest<T>(IEnumerable<T> candidates, Func<T, string> getPath, string path)
     {
-        return all.GroupBy(candidate => GetProximity(pathOf(candidate))).MaxBy(group => group.Key) ?? Enumerable.Empty<T>();
+        return candidates.GroupBy(candidate => GetProximity(getPath(candidate))).MaxBy(group => group.Key)
+            ?? Enumerable.Empty<T>();
 
         (int SharedFolders, int NegatedDepth) GetProximity(string other) =>
-            (RootedPath.FoldersAround(other).Intersect(RootedPath.FoldersAround(path)).Count(), -other.Count('/'));
+            (
+                RepositoryPath.GetAncestorFolders(other).Intersect(RepositoryPath.GetAncestorFolders(path)).Count(),
+                -other.Count('/')
+            );
     }
 
     /// <summary>
     /// Returns the path that best matches the end of a URL or relative path, or null if there is no single match.
     /// </summary>
-    public static string? Locate(string? url, string from, IReadOnlyCollection<string> paths)
+    public static string? FindTemplatePath(string? url, string from, IReadOnlyCollection<string> paths)
     {
-        if (RootedPath.Resolve(RootedPath.Folder(from), url ?? "") is { } resolved && paths.Contains(resolved))
+        if (RepositoryPath.Resolve(RepositoryPath.GetFolder(from), url ?? "") is { } resolved && paths.Contains(resolved))
         {
             return resolved;
         }
@@ -123,7 +133,7 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
             return null;
         }
 
-        return Nearest(bestMatches.Where(path => path != from), path => path, from).ToList() is [var only] ? only : null;
+        return FindNearest(bestMatches.Where(path => path != from), path => path, from).ToList() is [var only] ? only : null;
 
         IEnumerable<(string First, string Second)> PairSegmentsFromEnd(string path) =>
             path.Split('/').Reverse().Zip(reversedUrlSegments);
@@ -135,18 +145,23 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
 }
 
 /// <summary>Represents a root module with one parameter set, which is what a single deploy command deploys.</summary>
-internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet parameters, string environment, Evaluation evaluation)
+internal sealed partial class CloudDeployment(
+    CloudRootModule root,
+    ParameterSet parameters,
+    string environment,
+    EvaluationContext evaluation
+)
 {
     /// <summary>The maximum number of instances of one resource or module.</summary>
-    public const int MaxCount = 2000;
+    public const int MaxInstanceCount = 2000;
 
-    private const int StepsOfResource = 100;
+    private const int BudgetStepsPerResource = 100;
 
-    public CloudRoot Root => root;
+    public CloudRootModule Root => root;
 
     public ParameterSet Parameters => parameters;
 
-    public Evaluation Evaluation => evaluation;
+    public EvaluationContext Evaluation => evaluation;
 
     /// <summary>Gets the variant of the parameter set, or else the environment name that replaced a default value.</summary>
     public string? Variant { get; private set; } = parameters.Variant;
@@ -157,45 +172,46 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     public Dictionary<string, Func<Value>> Exports { get; } = [];
 
     /// <summary>Gets or sets the deployments that this deployment can import from.</summary>
-    public IEnumerable<CloudDeployment> Neighbours { get; set; } = [];
+    public IEnumerable<CloudDeployment> ImportCandidates { get; set; } = [];
 
     /// <summary>Gets the deployments that this deployment has imported from.</summary>
-    public HashSet<CloudDeployment> Imported { get; } = [];
+    public HashSet<CloudDeployment> ImportedDeployments { get; } = [];
 
     /// <summary>Gets or sets the action that declares the resources. It runs after all exports are registered.</summary>
-    public Action Declare { get; set; } = () => { };
+    public Action DeclareResources { get; set; } = () => { };
 
     /// <summary>Gets the command-line parameter values as strings. A value that a script variable sets is unknown.</summary>
-    public IEnumerable<(string Name, Value Text)> Assigned => parameters.Assignments.Select(ParseAssignment);
+    public IEnumerable<(string Name, Value Text)> AssignedParameters => parameters.Assignments.Select(ParseAssignment);
 
     /// <summary>
     /// Returns the default value of a root parameter. If the default selects a different environment than the analyzed one and
     /// the root supports both, returns the analyzed environment instead, because a real deployment would override the default.
     /// </summary>
-    public Value DefaultOf(string name, Value standard)
+    public Value ResolveDefaultValue(string name, Value defaultValue)
     {
         var selectsOtherEnvironment =
             parameters.Variant is null
-            && root.Stated is null
-            && EnvironmentNames.NameIn(root.Name, environment) is null
-            && EnvironmentInput().IsMatch(name)
-            && standard is { Unknown: null, Text: { } defaultEnvironment }
-            && EnvironmentNames.RankOf(defaultEnvironment) >= 0
-            && !EnvironmentNames.AreSame(defaultEnvironment, environment);
+            && root.ExplicitParameterFiles is null
+            && EnvironmentNames.FindEnvironmentName(root.Name, environment) is null
+            && GetEnvironmentParameterRegex().IsMatch(name)
+            && defaultValue is { Unknown: null, Text: { } defaultEnvironment }
+            && EnvironmentNames.GetRank(defaultEnvironment) >= 0
+            && !EnvironmentNames.AreEquivalent(defaultEnvironment, environment);
         if (
-            !selectsOtherEnvironment || ParameterChoice.WordFor(environment, name, root.Sources, evaluation.Files) is not { } word
+            !selectsOtherEnvironment
+            || ParameterSetSelector.FindEnvironmentSpelling(environment, name, root.SourcePaths, evaluation.Files) is not { } word
         )
         {
-            return standard;
+            return defaultValue;
         }
 
         Variant = word;
-        return standard with { Data = word };
+        return defaultValue with { Data = word };
     }
 
-    public void Add(CloudResource resource)
+    public void AddResource(CloudResource resource)
     {
-        evaluation.Budget.Spend(StepsOfResource);
+        evaluation.Budget.Spend(BudgetStepsPerResource);
         Resources.Add(resource);
     }
 
@@ -203,73 +219,82 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     /// Returns the value that another deployment exports under a name, or null if there is no single best match. Unknown parts of
     /// a name match any text. The deployment with the nearest folder and the most similar name is preferred.
     /// </summary>
-    public Value? Import(string name)
+    public Value? ResolveImport(string name)
     {
-        var matches = Neighbours
+        var matches = ImportCandidates
             .SelectMany(d => d.Exports, (d, export) => (Deployment: d, Name: export.Key, GetValue: export.Value))
             .Where(e => MatchesPattern(e.Name, name) || MatchesPattern(name, e.Name))
             .ToList();
         var candidates = matches.Exists(e => e.Name == name) ? matches.Where(e => e.Name == name) : matches;
-        var bestMatches = CloudRoot
-            .Nearest(candidates, e => e.Deployment.Root.Path, root.Path)
-            .GroupBy(e => RootedPath.FileName(e.Deployment.Root.Name).AsSpan().CommonPrefixLength(RootedPath.FileName(root.Name)))
+        var bestMatches = CloudRootModule
+            .FindNearest(candidates, e => e.Deployment.Root.Path, root.Path)
+            .GroupBy(e =>
+                RepositoryPath
+                    .GetFileName(e.Deployment.Root.Name)
+                    .AsSpan()
+                    .CommonPrefixLength(RepositoryPath.GetFileName(root.Name))
+            )
             .MaxBy(group => group.Key);
         if (bestMatches?.ToList() is not [var only])
         {
             return null;
         }
 
-        Imported.Add(only.Deployment);
+        ImportedDeployments.Add(only.Deployment);
         return only.GetValue();
 
         bool MatchesPattern(string pattern, string text) =>
-            System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(evaluation.Symbols.Replace(pattern, _ => "*"), text)
-            && evaluation.Symbols.Shown(pattern) != "";
+            System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(
+                evaluation.Symbols.ReplacePlaceholders(pattern, _ => "*"),
+                text
+            )
+            && evaluation.Symbols.GetDisplayName(pattern) != "";
     }
 
     /// <summary>Returns the first document of a JSON or YAML file.</summary>
     /// <exception cref="EvaluationException">The file is not in the scanned tree, or is invalid.</exception>
-    public YamlNode Document(string path) =>
-        DocumentOf(evaluation.Open(path) ?? throw new EvaluationException($"'{path}' is not in the scanned files"));
+    public YamlNode ReadDocument(string path) =>
+        ParseDocument(evaluation.OpenFile(path) ?? throw new EvaluationException($"'{path}' is not in the scanned files"));
 
     /// <summary>
     /// Reads a JSON parameter file and substitutes environment variables as the Azure Developer CLI does. A parameter that
     /// consists of an unset variable keeps its default value.
     /// </summary>
-    public Value ParametersIn(string path) => YamlConversion.Plain.ToValue(Document(path)).Copy(SubstituteVariables);
+    public Value ReadParameterFile(string path) =>
+        YamlValueConverter.Default.ToValue(ReadDocument(path)).Copy(SubstituteVariables);
 
     /// <summary>Parses the first document of a file. JSON may contain comments and tabs, as ARM templates do.</summary>
-    public static YamlNode DocumentOf(ManifestFile file)
+    public static YamlNode ParseDocument(ManifestFile file)
     {
         var yaml =
-            FileNames.IsYaml(file.Name) || file.Text.AsSpan().TrimStart() is not ['{' or '[' or '/', ..]
+            ManifestFileExtensions.IsYaml(file.Name) || file.Text.AsSpan().TrimStart() is not ['{' or '[' or '/', ..]
                 ? file.Yaml
-                : YamlReader.Read(file.Path, Proxies.Yarp.JsonComments.Blank(file.Text).Replace('\t', ' '));
-        return yaml.Break is { } broken
+                : YamlReader.Read(file.Path, Proxies.Yarp.JsonComments.ReplaceWithSpaces(file.Text).Replace('\t', ' '));
+        return yaml.FirstFatalError is { } broken
             ? throw new EvaluationException(broken.Message, broken.At)
             : yaml.Documents.FirstOrDefault() ?? throw new EvaluationException("the file is empty", file.Start);
     }
 
     /// <summary>Creates the availability zone names of a region. By default, a region is assumed to have three zones.</summary>
-    public static Value ZonesOf(Value region, int count = 3)
+    public static Value CreateZoneNames(Value region, int count = 3)
     {
         var regionName = region.Unknown is null ? region.Text : null;
-        return Value.ListOf(Enumerable.Range('a', count).Select(letter => $"{regionName}{(char)letter}"));
+        return Value.CreateList(Enumerable.Range('a', count).Select(letter => $"{regionName}{(char)letter}"));
     }
 
     [GeneratedRegex(@"\$\{(\w+)(?::?[=-]([^}]*))?\}|\$\(secretOr[^)]*\)")]
-    private static partial Regex Substitution();
+    private static partial Regex GetSubstitutionRegex();
 
     [GeneratedRegex("env|stage", RegexOptions.IgnoreCase)]
-    private static partial Regex EnvironmentInput();
+    private static partial Regex GetEnvironmentParameterRegex();
 
     private (string Name, Value Text) ParseAssignment(Value assignment)
     {
-        var parts = assignment.String.Split('=', 2);
+        var parts = assignment.AsString.Split('=', 2);
         var (name, text) = (parts[0], parts[^1]);
         if (assignment.At is not null && text.Contains('$'))
         {
-            var unknown = evaluation.Symbols.Unknown($"script {text}", $"a script variable sets '{name}'", name);
+            var unknown = evaluation.Symbols.GetOrCreateUnknown($"script {text}", $"a script variable sets '{name}'", name);
             return (name, unknown with { At = assignment.At });
         }
 
@@ -279,19 +304,24 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     private Value SubstituteVariables(Value scalar)
     {
         var original = scalar.Text ?? "";
-        var text = Substitution()
+        var text = GetSubstitutionRegex()
             .Replace(original, match =>
                 match.Groups[2].Success
-                    ? DefaultOf(match.Groups[1].Value, match.Groups[2].Value).String
-                    : evaluation.Missing("the environment variable", match.Groups[1].Value, null).String
+                    ? ResolveDefaultValue(match.Groups[1].Value, match.Groups[2].Value).AsString
+                    : evaluation.CreateMissingInput("the environment variable", match.Groups[1].Value, null).AsString
             );
         if (text == original)
         {
             return scalar;
         }
 
-        return evaluation.Symbols.Only(text) is not null
+        return evaluation.Symbols.GetSingleSymbol(text) is not null
             ? Value.Null
-            : evaluation.Symbols.ByMarks(scalar with { Data = YamlConversion.Resolve(text, isHelm: false) });
+            : evaluation.Symbols.InferUnknownFromPlaceholders(
+                scalar with
+                {
+                    Data = YamlValueConverter.ResolvePlainScalar(text, isHelm: false),
+                }
+            );
     }
 }

@@ -5,9 +5,9 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Clouds;
 
 /// <summary>Converts the catalog facts about a resource's instances, zones and failover to model declarations.</summary>
-internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
+internal sealed class CloudRedundancy(CatalogResource resource, SymbolicValueTable symbols)
 {
-    private readonly Value _least = resource["instances"];
+    private readonly Value _minInstances = resource["instances"];
     private readonly bool _isManaged = resource["managed"].Data is true;
 
     /// <summary>Gets the number of instances.</summary>
@@ -17,36 +17,36 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         {
             if (_isManaged)
             {
-                return Count.Between(2, null, "the provider manages the number of instances");
+                return Count.FromRange(2, null, "the provider manages the number of instances");
             }
 
-            if (NumberOf(_least) is not { } min)
+            if (ParseCount(_minInstances) is not { } min)
             {
                 return EstimateUnknownCount();
             }
 
-            if (min < 2 && !resource.Kind!.Value.IsStore() && resource.Resource.Existence is { } uncertainty)
+            if (min < 2 && !resource.Kind!.Value.IsStore() && resource.Resource.ExistenceUncertainty is { } uncertainty)
             {
-                return Count.Unknown(uncertainty.Reason);
+                return Count.CreateUnknown(uncertainty.Reason);
             }
 
-            return NumberOf(resource["most"]) is { } max && max > min
-                ? Count.Between(min, max, "it autoscales with its load")
-                : Count.Exactly(min);
+            return ParseCount(resource["most"]) is { } max && max > min
+                ? Count.FromRange(min, max, "it autoscales with its load")
+                : Count.FromExact(min);
         }
     }
 
-    public Evidence InstancesAt
+    public Evidence InstanceCountEvidence
     {
         get
         {
             if (_isManaged)
             {
-                return At(_least, "managed by the provider");
+                return CreateEvidence(_minInstances, "managed by the provider");
             }
 
-            var suffix = _least.At is null && _least.Unknown is null ? ", by default" : "";
-            return At(_least, $"instances: {Instances}{suffix}");
+            var suffix = _minInstances.At is null && _minInstances.Unknown is null ? ", by default" : "";
+            return CreateEvidence(_minInstances, $"instances: {Instances}{suffix}");
         }
     }
 
@@ -79,44 +79,49 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
     {
         get
         {
-            var (zones, region) = (resource.Zones, symbols.Shown(ResourceCatalogue.RegionName(resource["region"])));
+            var (zones, region) = (
+                resource.Zones,
+                symbols.GetDisplayName(ResourceCatalog.NormalizeRegionName(resource["region"]))
+            );
             var zoneNames = GetZoneNames(zones, region);
-            var zoneCount = zoneNames.Length > 0 ? zoneNames.Length : NumberOf(zones);
-            var zoneEvidence = At(zones, DescribeZones(region, zoneNames, zoneCount));
+            var zoneCount = zoneNames.Length > 0 ? zoneNames.Length : ParseCount(zones);
+            var zoneEvidence = CreateEvidence(zones, DescribeZones(region, zoneNames, zoneCount));
             var host = resource["shared_host"] is { Unknown: null } sharedHost ? sharedHost.Text : null;
             var oneZoneEvidence = zoneCount == 1 ? zoneEvidence : null;
-            var zoneLimit = zoneCount is null ? At(zones, zones.Unknown?.Reason ?? "not spread over zones") : zoneEvidence;
+            var zoneLimit = zoneCount is null
+                ? CreateEvidence(zones, zones.Unknown?.Reason ?? "not spread over zones")
+                : zoneEvidence;
             string[] effectiveZones = zoneNames.Length == 0 && !HasZones ? [region] : zoneNames;
             SpreadDeclaration[] zoneSpread =
-                zoneCount > 1 ? [new(DomainKind.Zone, 1, zoneCount, IsHard: true, zoneEvidence)] : [];
+                zoneCount > 1 ? [new(FailureDomainKind.Zone, 1, zoneCount, IsHard: true, zoneEvidence)] : [];
             return new()
             {
                 Host = host,
                 Zones = [.. effectiveZones],
-                OneZone = oneZoneEvidence,
+                SingleZoneConstraint = oneZoneEvidence,
                 Regions = region == "" ? [] : [region],
-                Spread = [new(DomainKind.Host, null, null, IsHard: true, InstancesAt), .. zoneSpread],
-                LimitedBy =
+                Spread = [new(FailureDomainKind.Host, null, null, IsHard: true, InstanceCountEvidence), .. zoneSpread],
+                Restrictions =
                 [
-                    new(DomainKind.Host, InstancesAt),
-                    new(DomainKind.Zone, zoneLimit),
-                    new(DomainKind.Region, At(resource["region"], "in " + region)),
+                    new(FailureDomainKind.Host, InstanceCountEvidence),
+                    new(FailureDomainKind.Zone, zoneLimit),
+                    new(FailureDomainKind.Region, CreateEvidence(resource["region"], "in " + region)),
                 ],
             };
         }
     }
 
-    public Remedy? InstanceFix => RemedyOf(resource["fix_instances"].Text);
+    public Remedy? AddInstanceRemedy => ParseRemedy(resource["fix_instances"].Text);
 
     public CloudService Service =>
         new(resource.Resource.Type)
         {
             IsManaged = _isManaged,
             IsWorker = resource["worker"].Data is true,
-            IsMachine = !resource["script"].IsNull,
+            IsVirtualMachine = !resource["script"].IsNull,
             HostPattern = resource["published"].Text,
-            AzdService = resource["azd_service"].Text,
-            ZoneFix = RemedyOf(
+            AzdServiceName = resource["azd_service"].Text,
+            ZoneFix = ParseRemedy(
                 HasZones
                     ? resource["fix_zones"].Text
                     : "Move it to a region that has availability zones. In this region, one datacenter outage takes it down."
@@ -124,51 +129,52 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         };
 
     /// <summary>Gets the catalog checks that the resource fails or may fail.</summary>
-    public ImmutableArray<ConceptCheck> Checks =>
+    public ImmutableArray<ConceptCheck> FailedChecks =>
         [
-            .. from check in resource.Row.Checks
-            let holds = resource.Compute(check.Holds)
+            .. from check in resource.CatalogEntry.Checks
+            let result = resource.EvaluateOrUnknown(check.Holds)
             where
-                holds.Data is not (null or true) && holds.Unknown?.Options is not [{ Data: null or true }, { Data: null or true }]
-            let concept = ResourceCatalogue.Concepts[check.Concept]
+                result.Data is not (null or true)
+                && result.Unknown?.PossibleValues is not [{ Data: null or true }, { Data: null or true }]
+            let concept = ResourceCatalog.Concepts[check.Concept]
             select new ConceptCheck(
                 check.Concept,
-                concept.Constant("rule")!,
-                concept.Constant("problem")!,
-                At(holds, check.Concept)
+                concept.GetConstantText("rule")!,
+                concept.GetConstantText("problem")!,
+                CreateEvidence(result, check.Concept)
             )
             {
-                Fix = concept.Constant("fix"),
-                Peers = concept.Constant("peers")!,
-                UnknownReason = (holds.Unknown ?? resource.Resource.Existence)?.Reason,
+                Fix = concept.GetConstantText("fix"),
+                Peers = concept.GetConstantText("peers")!,
+                UnknownReason = (result.Unknown ?? resource.Resource.ExistenceUncertainty)?.Reason,
             },
         ];
 
     /// <summary>Gets a string that is equal for two resources with the same redundancy and failed checks.</summary>
-    public string Summary =>
-        $"{Instances.Min} {Replication?.Failover} {resource.Zones.Text} {resource.Zones.Items.Count} {string.Join(' ', Checks.Select(check => check.Concept))}";
+    public string ComparisonKey =>
+        $"{Instances.Min} {Replication?.Failover} {resource.Zones.Text} {resource.Zones.Items.Count} {string.Join(' ', FailedChecks.Select(check => check.Concept))}";
 
-    private ImmutableArray<DestinationCopies> Destinations =>
+    private ImmutableArray<DestinationReplication> KafkaTopicReplication =>
         [
-            .. Clustering.BrokerDefaults.OfKafka(key =>
+            .. Clustering.BrokerReplicationDefaults.ReadFromKafkaSettings(key =>
                 (
-                    from text in resource.ListOf("kafka")
-                    from line in text.String.Split('\n')
+                    from text in resource.GetFactItems("kafka")
+                    from line in text.AsString.Split('\n')
                     let parts = line.Split('=', 2, StringSplitOptions.TrimEntries)
                     where parts.Length == 2 && parts[0] == key
-                    select ((string, Evidence)?)(parts[1], At(text, $"{key}: {symbols.Shown(parts[1])}"))
+                    select ((string, Evidence)?)(parts[1], CreateEvidence(text, $"{key}: {symbols.GetDisplayName(parts[1])}"))
                 ).LastOrDefault()
             ),
         ];
 
-    private bool HasZones => ResourceCatalogue.HasZones(resource["region"]);
+    private bool HasZones => ResourceCatalog.HasZones(resource["region"]);
 
     /// <summary>Returns the value as a count, or null if it is unknown or not a number.</summary>
-    private static int? NumberOf(Value value) =>
+    private static int? ParseCount(Value value) =>
         value.Unknown is null && ushort.TryParse(value.Text, out var number) ? number : null;
 
     /// <summary>Parses a remedy. The first sentence is the change to make, and the rest is a caution.</summary>
-    private static Remedy? RemedyOf(string? text) =>
+    private static Remedy? ParseRemedy(string? text) =>
         text?.Split(". ", 2) is [var change, .. var caution] ? new(change.TrimEnd('.') + ".", caution.FirstOrDefault()) : null;
 
     private ReplicationDeclaration CreatePrimaryReplica(Failover failover) =>
@@ -176,14 +182,14 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         {
             Style = ReplicationStyle.PrimaryReplica,
             Failover = failover,
-            Destinations = Destinations,
+            Destinations = KafkaTopicReplication,
         };
 
     /// <summary>Bounds an unknown count by its possible values. There is no lower bound unless all of them exceed one.</summary>
     private Count EstimateUnknownCount()
     {
-        var reason = _least.Unknown?.Reason ?? "no count is specified";
-        int[] options = [.. (_least.Unknown?.Options ?? []).Select(option => NumberOf(option) ?? 0)];
+        var reason = _minInstances.Unknown?.Reason ?? "no count is specified";
+        int[] options = [.. (_minInstances.Unknown?.PossibleValues ?? []).Select(option => ParseCount(option) ?? 0)];
         if (options.Length == 0)
         {
             return new(null, null, reason);
@@ -204,7 +210,7 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         return
         [
             .. zones
-                .Items.Select(zone => symbols.Shown(zone.Text))
+                .Items.Select(zone => symbols.GetDisplayName(zone.Text))
                 .Select(name => name.Length == 1 ? $"{prefix}-{name}" : name)
                 .Distinct(),
         ];
@@ -225,6 +231,10 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         return zoneCount == 1 ? "in one zone" : "spread over zones";
     }
 
-    private Evidence At(Value value, string text) =>
-        new(EvidenceLayer.Manifest, value.At ?? resource.Resource.At, $"{resource.Row.Service} '{resource.Label}', {text}");
+    private Evidence CreateEvidence(Value value, string text) =>
+        new(
+            EvidenceLayer.Manifest,
+            value.At ?? resource.Resource.At,
+            $"{resource.CatalogEntry.Service} '{resource.DisplayName}', {text}"
+        );
 }

@@ -6,69 +6,69 @@ namespace Spof.Manifests.Compose;
 /// <summary>Reads the <c>build</c> section of a Compose service and the Dockerfile that it references.</summary>
 internal static class ComposeBuildReader
 {
-    public static ComposeImageBuild Read(YamlNode service, ComposeContext context, List<Unknown> unknowns)
+    public static ComposeImageBuild Read(YamlNode service, ComposeContext context, List<UnknownFact> unknowns)
     {
-        if (service["build"] is not { IsNull: false } written)
+        if (service["build"] is not { IsNull: false } buildNode)
         {
             return ComposeImageBuild.None;
         }
 
-        var build = ComposeMerge.Build(written);
+        var build = ComposeMerger.NormalizeBuild(buildNode);
         var contextNode = build["context"];
-        var folder = contextNode is null ? InterpolatedText.Literal(".") : context.Expand(contextNode);
+        var folder = contextNode is null ? InterpolatedText.FromLiteral(".") : context.Expand(contextNode);
         if (!folder.IsKnown)
         {
-            return Unknown(folder.UnknownReason!);
+            return ReportUnknownBuild(folder.UnknownReason!);
         }
 
-        if (IsRemote(folder.Text))
+        if (IsRemoteContext(folder.Text))
         {
-            return Unknown("the build context is not part of this repository");
+            return ReportUnknownBuild("the build context is not part of this repository");
         }
 
-        if (ComposeContext.Path(contextNode ?? build, folder.Text) is not { } root)
+        if (ComposeContext.ResolvePath(contextNode ?? build, folder.Text) is not { } root)
         {
-            return Unknown("the build context is outside the scanned folder");
+            return ReportUnknownBuild("the build context is outside the scanned folder");
         }
 
-        var at = ComposeContext.At(written.At, $"build: {(root.Length == 0 ? "." : root)}");
-        var arguments = Arguments(build["args"], context);
+        var at = ComposeContext.CreateEvidence(buildNode.At, $"build: {(root.Length == 0 ? "." : root)}");
+        var arguments = ReadBuildArguments(build["args"], context);
         if (build["dockerfile_inline"] is YamlScalar { Text: { } inline } inlineNode)
         {
             var offset = inlineNode.IsBlock ? inlineNode.Line : inlineNode.Line - 1;
-            return From(DockerfileReader.Read(inlineNode.At.Path, inline, arguments, offset), inlineNode.At.Path);
+            return CreateBuild(DockerfileReader.Read(inlineNode.At.Path, inline, arguments, offset), inlineNode.At.Path);
         }
 
-        var name = build["dockerfile"] is { } nameNode ? context.Expand(nameNode) : InterpolatedText.Literal("Dockerfile");
+        var name = build["dockerfile"] is { } nameNode ? context.Expand(nameNode) : InterpolatedText.FromLiteral("Dockerfile");
         if (!name.IsKnown)
         {
-            return Unknown(name.UnknownReason!);
+            return ReportUnknownBuild(name.UnknownReason!);
         }
 
-        if (RootedPath.Resolve(root, name.Text) is not { } path)
+        if (RepositoryPath.Resolve(root, name.Text) is not { } path)
         {
-            return Unknown("the Dockerfile is outside the scanned folder");
+            return ReportUnknownBuild("the Dockerfile is outside the scanned folder");
         }
 
         if (context.Reading.Files.Open(path) is not { } file)
         {
-            context.MissingDockerfile(written.At, path);
+            context.AddMissingDockerfile(buildNode.At, path);
             return new ComposeImageBuild(new BuildDeclaration(root, path, null, [], at, null), null, null, null);
         }
 
         context.Reading.AddInput(path, "dockerfile");
-        return From(DockerfileReader.Read(path, file.Text, arguments), path);
+        return CreateBuild(DockerfileReader.Read(path, file.Text, arguments), path);
 
-        ComposeImageBuild From(Dockerfile dockerfile, string dockerfilePath)
+        ComposeImageBuild CreateBuild(Dockerfile dockerfile, string dockerfilePath)
         {
             context.Reading.AddGaps(dockerfile.Gaps);
             var target = context.Expand(build["target"]);
-            var stage = dockerfile.Target(target.Text.Length == 0 ? null : target.Text);
+            var stage = dockerfile.FindTargetStage(target.Text.Length == 0 ? null : target.Text);
             if (stage is null)
             {
                 if (target.Text.Length > 0)
                 {
-                    context.Gap(
+                    context.ReportGap(
                         build["target"]!.At,
                         "the Dockerfile has no stage with the name of the build target",
                         GapKind.Error
@@ -83,50 +83,55 @@ internal static class ComposeBuildReader
                 );
             }
 
-            var entry = ImageEntry.EntryOfStage(dockerfile, stage, root);
+            var entry = ImageEntryPoint.FromStage(dockerfile, stage, root);
             var entryAt =
                 entry.At is { } position && entry.EntryAssembly is { } assembly
-                    ? ComposeContext.At(position, $"starts {assembly}")
+                    ? ComposeContext.CreateEvidence(position, $"starts {assembly}")
                     : null;
             var declaration = new BuildDeclaration(root, dockerfilePath, entry.EntryAssembly, entry.ProjectFiles, at, entryAt);
             return new ComposeImageBuild(declaration, dockerfile, stage, entry);
         }
 
-        ComposeImageBuild Unknown(string reason)
+        ComposeImageBuild ReportUnknownBuild(string reason)
         {
-            unknowns.Add(new Unknown("build", reason, written.At));
+            unknowns.Add(new UnknownFact("build", reason, buildNode.At));
             return ComposeImageBuild.None;
         }
     }
 
-    private static ImmutableDictionary<string, Variable> Arguments(YamlNode? node, ComposeContext context)
+    private static ImmutableDictionary<string, EnvVariable> ReadBuildArguments(YamlNode? node, ComposeContext context)
     {
         if (node is null)
         {
-            return ImmutableDictionary<string, Variable>.Empty;
+            return ImmutableDictionary<string, EnvVariable>.Empty;
         }
 
-        var arguments = ImmutableDictionary.CreateBuilder<string, Variable>(StringComparer.Ordinal);
-        foreach (var (name, at, value) in ComposeMerge.KeyedList(node).Entries)
+        var arguments = ImmutableDictionary.CreateBuilder<string, EnvVariable>(StringComparer.Ordinal);
+        foreach (var (name, at, value) in ComposeMerger.NormalizeKeyValueList(node).Entries)
         {
             if (value.IsNull)
             {
-                if (context.Variable(name, at) is { } outer)
+                if (context.FindVariable(name, at) is { } projectVariable)
                 {
-                    arguments[name] = outer;
+                    arguments[name] = projectVariable;
                 }
 
                 continue;
             }
 
             var expanded = context.Expand(value);
-            arguments[name] = new Variable(name, expanded.Text, expanded.UnknownReason, ComposeContext.At(at, name));
+            arguments[name] = new EnvVariable(
+                name,
+                expanded.Text,
+                expanded.UnknownReason,
+                ComposeContext.CreateEvidence(at, name)
+            );
         }
 
         return arguments.ToImmutable();
     }
 
-    private static bool IsRemote(string context) =>
+    private static bool IsRemoteContext(string context) =>
         context.Contains("://", StringComparison.Ordinal)
         || context.StartsWith("git@", StringComparison.Ordinal)
         || context.StartsWith("github.com/", StringComparison.Ordinal)

@@ -6,52 +6,56 @@ using Spof.Text;
 namespace Spof.Manifests.Compose;
 
 /// <summary>Holds the state shared while a Compose project is read: its name, variables, scanned files and gaps.</summary>
-internal sealed class ComposeContext(ComposeGroup group, string project, ManifestReading reading)
+internal sealed class ComposeContext(ComposeGroup group, string project, ManifestScanContext reading)
 {
-    private readonly HashSet<string> _told = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _reportedGapReasons = new(StringComparer.Ordinal);
     private readonly List<(SourcePosition At, string Path)> _missingDockerfiles = [];
 
-    public string Project { get; } = project;
+    public string ProjectName { get; } = project;
 
     public YamlNode Root { get; } = group.Document.Root;
 
-    public ManifestReading Reading { get; } = reading;
+    public ManifestScanContext Reading { get; } = reading;
 
-    public string TargetId => $"compose:{Project}";
+    public string TargetId => $"compose:{ProjectName}";
 
-    public string Id(string service) => $"compose:{Project}/{service}";
+    public string GetServiceId(string service) => $"compose:{ProjectName}/{service}";
 
     /// <summary>Returns a project variable as seen from the file at the given position, or null if it is not set.</summary>
-    public Variable? Variable(string name, SourcePosition at) => group.Variables.Find(name, RootedPath.Folder(at.Path));
+    public EnvVariable? FindVariable(string name, SourcePosition at) =>
+        group.Variables.Find(name, RepositoryPath.GetFolder(at.Path));
 
     /// <summary>Returns the text of a scalar with its variables expanded, or empty text for any other node.</summary>
     public InterpolatedText Expand(YamlNode? node) =>
-        node?.Text is { } text ? Interpolation.Expand(text, name => Variable(name, node.At)) : InterpolatedText.Literal("");
+        node?.Text is { } text
+            ? VariableInterpolator.Expand(text, name => FindVariable(name, node.At))
+            : InterpolatedText.FromLiteral("");
 
     /// <summary>
     /// Resolves a path written in the node's file to a path relative to the scanned root. Returns null if it is outside the root.
     /// </summary>
-    public static string? Path(YamlNode node, string text) => RootedPath.Resolve(RootedPath.Folder(node.At.Path), text);
+    public static string? ResolvePath(YamlNode node, string text) =>
+        RepositoryPath.Resolve(RepositoryPath.GetFolder(node.At.Path), text);
 
     /// <summary>Reports a gap unless one with the same reason was already reported, for example for another service.</summary>
-    public void GapOnce(SourcePosition at, string reason)
+    public void ReportGapOnce(SourcePosition at, string reason)
     {
-        if (_told.Add(reason))
+        if (_reportedGapReasons.Add(reason))
         {
-            Gap(at, reason);
+            ReportGap(at, reason);
         }
     }
 
-    /// <summary>Records a missing Dockerfile for <see cref="TellMissingDockerfiles"/>.</summary>
-    public void MissingDockerfile(SourcePosition at, string path) => _missingDockerfiles.Add((at, path));
+    /// <summary>Records a missing Dockerfile for <see cref="ReportMissingDockerfiles"/>.</summary>
+    public void AddMissingDockerfile(SourcePosition at, string path) => _missingDockerfiles.Add((at, path));
 
     /// <summary>Reports the recorded missing Dockerfiles, as one gap per Compose file.</summary>
-    public void TellMissingDockerfiles()
+    public void ReportMissingDockerfiles()
     {
         foreach (var file in _missingDockerfiles.GroupBy(m => m.At.Path, StringComparer.Ordinal))
         {
             var paths = file.Select(m => $"'{m.Path}'").Distinct(StringComparer.Ordinal).ToList();
-            Gap(
+            ReportGap(
                 file.First().At,
                 paths.Count == 1
                     ? $"Dockerfile {paths[0]} is not in the scanned folder, so the image's program is unknown"
@@ -60,13 +64,14 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
         }
     }
 
-    public void Gap(SourcePosition at, string reason, GapKind kind = GapKind.Unread) =>
-        Reading.AddGap(new Gap(at, "Compose: " + Redaction.Text(reason), kind));
+    public void ReportGap(SourcePosition at, string reason, GapKind kind = GapKind.Unread) =>
+        Reading.AddGap(new Gap(at, "Compose: " + Redaction.RedactText(reason), kind));
 
-    public static Evidence At(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, Redaction.Text(text));
+    public static Evidence CreateEvidence(SourcePosition at, string text) =>
+        new(EvidenceLayer.Manifest, at, Redaction.RedactText(text));
 
     /// <summary>Returns the values of an attribute that accepts either a single value or a list.</summary>
-    public static IEnumerable<YamlNode> Many(YamlNode? node) =>
+    public static IEnumerable<YamlNode> GetItemsOrSelf(YamlNode? node) =>
         node switch
         {
             null => [],

@@ -13,28 +13,31 @@ internal sealed record ComposeDocument(
     public IReadOnlyList<YamlEntry> Services => Root["services"]?.Entries ?? [];
 
     /// <summary>Returns the names of the services that Compose would reject for having neither an image nor a build.</summary>
-    public IEnumerable<string> Incomplete() =>
+    public IEnumerable<string> GetIncompleteServices() =>
         Services
-            .Where(s => s.Value["image"] is null && s.Value["provider"] is null && !IsBuilt(s.Value["build"]))
+            .Where(s => s.Value["image"] is null && s.Value["provider"] is null && !IsCompleteBuild(s.Value["build"]))
             .Select(s => s.Key);
 
     /// <summary>Returns the names of the services that other services require but that are not defined.</summary>
-    public IEnumerable<string> Undefined()
+    public IEnumerable<string> GetUndefinedServices()
     {
         var names = Services.Select(s => s.Key).ToHashSet(StringComparer.Ordinal);
-        return Services.SelectMany(s => Needs(s.Value)).Where(n => !names.Contains(n)).Distinct(StringComparer.Ordinal);
+        return Services
+            .SelectMany(s => GetRequiredServices(s.Value))
+            .Where(n => !names.Contains(n))
+            .Distinct(StringComparer.Ordinal);
     }
 
     /// <summary>Determines whether a build stands alone. A build with only arguments extends the build of another file.</summary>
-    private static bool IsBuilt(YamlNode? build) =>
+    private static bool IsCompleteBuild(YamlNode? build) =>
         build is not null
         && (build is not YamlMapping || (build["context"] ?? build["dockerfile"] ?? build["dockerfile_inline"]) is not null);
 
-    private static IEnumerable<string> Needs(YamlNode service)
+    private static IEnumerable<string> GetRequiredServices(YamlNode service)
     {
-        foreach (var entry in service["depends_on"] is { } needed ? ComposeMerge.NamedList(needed).Entries : [])
+        foreach (var entry in service["depends_on"] is { } needed ? ComposeMerger.NormalizeNameList(needed).Entries : [])
         {
-            if (entry.Value["required"]?.Boolean != false)
+            if (entry.Value["required"]?.BooleanValue != false)
             {
                 yield return entry.Key;
             }

@@ -5,37 +5,37 @@ namespace Spof.Manifests.Compose;
 /// <summary>Represents a container's environment, merged from the image, env files and the service. Later values win.</summary>
 internal sealed class ComposeEnvironment
 {
-    private readonly List<string> _order = [];
+    private readonly List<string> _namesInOrder = [];
     private readonly Dictionary<string, EnvironmentEntry> _entries = new(StringComparer.Ordinal);
-    private readonly List<SharedPart> _files = [];
+    private readonly List<SharedWorkloadResource> _files = [];
 
     /// <summary>The env files that were read.</summary>
-    public IReadOnlyList<SharedPart> Files => _files;
+    public IReadOnlyList<SharedWorkloadResource> Files => _files;
 
     public EnvironmentEntry? this[string name] => _entries.GetValueOrDefault(name);
 
-    public Variable? Find(string name) =>
-        this[name] is { } entry ? new Variable(name, entry.Value.Text, entry.Value.UnknownReason, entry.At[0]) : null;
+    public EnvVariable? Find(string name) =>
+        this[name] is { } entry ? new EnvVariable(name, entry.Value.Text, entry.Value.UnknownReason, entry.Evidence[0]) : null;
 
     public ImmutableArray<Setting> ToSettings() =>
-        [.. _order.Select(n => ToSetting(n, _entries[n]) with { IsFromList = _entries[n].IsFromList })];
+        [.. _namesInOrder.Select(n => ToSetting(n, _entries[n]) with { IsBulkImported = _entries[n].IsFromEnvFile })];
 
     public static ComposeEnvironment Read(YamlNode service, ComposeImageBuild build, ComposeContext context)
     {
         var environment = new ComposeEnvironment();
-        foreach (var variable in build.Lineage.Reverse().SelectMany(s => s.Environment))
+        foreach (var variable in build.StageAndAncestors.Reverse().SelectMany(s => s.Environment))
         {
             environment.Set(variable.Name, new InterpolatedText(variable.Text, variable.UnknownReason, []), [variable.At]);
         }
 
-        foreach (var file in ComposeContext.Many(service["env_file"]))
+        foreach (var file in ComposeContext.GetItemsOrSelf(service["env_file"]))
         {
-            environment.AddFile(file, context);
+            environment.AddEnvFile(file, context);
         }
 
-        if (service["environment"] is { } own)
+        if (service["environment"] is { } serviceEnvironment)
         {
-            foreach (var (name, at, value) in ComposeMerge.KeyedList(own).Entries)
+            foreach (var (name, at, value) in ComposeMerger.NormalizeKeyValueList(serviceEnvironment).Entries)
             {
                 environment.AddVariable(name, at, value, context);
             }
@@ -48,19 +48,23 @@ internal sealed class ComposeEnvironment
     {
         if (name.AsSpan().IndexOfAny(" \t\n") >= 0)
         {
-            context.Gap(at, "an environment entry is neither a name nor NAME=value", GapKind.Error);
+            context.ReportGap(at, "an environment entry is neither a name nor NAME=value", GapKind.Error);
             return;
         }
 
-        var evidence = ComposeContext.At(at, name);
+        var evidence = ComposeContext.CreateEvidence(at, name);
         if (!value.IsNull)
         {
             var expanded = context.Expand(value);
-            Set(name, expanded, [evidence, .. expanded.Hops]);
+            Set(name, expanded, [evidence, .. expanded.VariableDefinitions]);
         }
-        else if (context.Variable(name, at) is { } outer)
+        else if (context.FindVariable(name, at) is { } projectVariable)
         {
-            Set(name, new InterpolatedText(outer.Text, outer.UnknownReason, [outer.At]), [evidence, outer.At]);
+            Set(
+                name,
+                new InterpolatedText(projectVariable.Text, projectVariable.UnknownReason, [projectVariable.At]),
+                [evidence, projectVariable.At]
+            );
         }
         else
         {
@@ -69,80 +73,85 @@ internal sealed class ComposeEnvironment
         }
     }
 
-    private void AddFile(YamlNode node, ComposeContext context)
+    private void AddEnvFile(YamlNode node, ComposeContext context)
     {
         var pathNode = node["path"] ?? node;
-        var written = context.Expand(pathNode);
-        if (!written.IsKnown)
+        var expandedPath = context.Expand(pathNode);
+        if (!expandedPath.IsKnown)
         {
-            context.Gap(node.At, $"env file is unknown: {written.UnknownReason}");
+            context.ReportGap(node.At, $"env file is unknown: {expandedPath.UnknownReason}");
             return;
         }
 
-        if (ComposeContext.Path(pathNode, written.Text) is not { } path)
+        if (ComposeContext.ResolvePath(pathNode, expandedPath.Text) is not { } path)
         {
-            context.Gap(node.At, "env file is outside the scanned folder");
+            context.ReportGap(node.At, "env file is outside the scanned folder");
             return;
         }
 
         if (context.Reading.Files.Open(path) is not { } file)
         {
-            if (node["required"]?.Boolean != false)
+            if (node["required"]?.BooleanValue != false)
             {
-                context.GapOnce(node.At, $"env file '{path}' is not in the scanned folder; its variables are unknown");
+                context.ReportGapOnce(node.At, $"env file '{path}' is not in the scanned folder; its variables are unknown");
             }
 
             return;
         }
 
         context.Reading.AddInput(path, "env");
-        var read = EnvFileReader.Read(
+        var envFile = EnvFileReader.Read(
             path,
             file.Text,
-            name => context.Variable(name, node.At),
+            name => context.FindVariable(name, node.At),
             isRaw: node["format"]?.Text == "raw"
         );
-        context.Reading.AddGaps(read.Gaps);
-        var use = ComposeContext.At(node.At, $"env_file: {path}");
-        _files.Add(new SharedPart(SharedPartKind.Configuration, "file:" + path, path, use));
-        foreach (var variable in read.Variables)
+        context.Reading.AddGaps(envFile.Gaps);
+        var envFileEvidence = ComposeContext.CreateEvidence(node.At, $"env_file: {path}");
+        _files.Add(new SharedWorkloadResource(SharedResourceKind.Configuration, "file:" + path, path, envFileEvidence));
+        foreach (var variable in envFile.Variables)
         {
             Set(
                 variable.Name,
                 new InterpolatedText(variable.Text, variable.UnknownReason, []),
-                [use, variable.At],
-                isFromList: true
+                [envFileEvidence, variable.At],
+                isFromEnvFile: true
             );
         }
     }
 
-    private void Set(string name, InterpolatedText value, ImmutableArray<Evidence> at, bool isFromList = false)
+    private void Set(string name, InterpolatedText value, ImmutableArray<Evidence> at, bool isFromEnvFile = false)
     {
         if (!_entries.ContainsKey(name))
         {
-            _order.Add(name);
+            _namesInOrder.Add(name);
         }
 
-        _entries[name] = new EnvironmentEntry(value, at, isFromList);
+        _entries[name] = new EnvironmentEntry(value, at, isFromEnvFile);
     }
 
     private static Setting ToSetting(string name, EnvironmentEntry entry)
     {
         if (entry.Value.IsKnown)
         {
-            return SettingFactory.Create(name, entry.Value.Text, entry.At);
+            return SettingFactory.Create(name, entry.Value.Text, entry.Evidence);
         }
 
         // The host in "Server=db;Password=${PW}" is known even though part of the value is not.
-        var partial = SettingFactory.Create(name, entry.Value.Text, entry.At);
+        var partial = SettingFactory.Create(name, entry.Value.Text, entry.Evidence);
         var areHostsKnown =
             !partial.Endpoints.IsEmpty && partial.Endpoints.All(e => e.Host.AsSpan().IndexOfAny('$', '{', '}') < 0);
-        return areHostsKnown ? partial with { Plain = null } : SettingFactory.Missing(name, entry.Value.UnknownReason!, entry.At);
+        return areHostsKnown
+            ? partial with
+            {
+                NonSecretValue = null,
+            }
+            : SettingFactory.CreateUnknown(name, entry.Value.UnknownReason!, entry.Evidence);
     }
 }
 
 /// <summary>Represents the value of one environment variable of a Compose service.</summary>
 /// <param name="Value">The unredacted value.</param>
-/// <param name="At">The locations of the value, starting with the point of use. The evidence contains names only.</param>
-/// <param name="IsFromList">Whether the variable comes from an env file.</param>
-internal sealed record EnvironmentEntry(InterpolatedText Value, ImmutableArray<Evidence> At, bool IsFromList);
+/// <param name="Evidence">The locations of the value, starting with the point of use. The evidence contains names only.</param>
+/// <param name="IsFromEnvFile">Whether the variable comes from an env file.</param>
+internal sealed record EnvironmentEntry(InterpolatedText Value, ImmutableArray<Evidence> Evidence, bool IsFromEnvFile);

@@ -5,7 +5,7 @@ namespace Spof.Manifests.Compose;
 /// <summary>Finds the ports that are reachable from outside the host, which are those not bound to loopback.</summary>
 internal static class ComposeExposures
 {
-    public static IEnumerable<ExposureDeclaration> ExposuresOfService(ComposeService service, ProxyRoutes proxy)
+    public static IEnumerable<ExposureDeclaration> GetExposures(ComposeService service, ProxyRoutes proxy)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var port in service.Ports.Where(p => p.IsLoopback == false))
@@ -16,10 +16,10 @@ internal static class ComposeExposures
                 yield return new ExposureDeclaration(route.Id, ExposureKind.PublishedPort, route.Id, port.HostPort, port.At);
             }
 
-            var answersItself = routes.Count == 0 || (port.ContainerPort is { } own && proxy.OwnPorts.Contains(own));
+            var servesPortDirectly = routes.Count == 0 || (port.ContainerPort is { } own && proxy.SelfServedPorts.Contains(own));
             var id =
                 service.Id + (port.IsRandom || port.HostPort is null ? $"#random:{port.ContainerPort}" : $"#:{port.HostPort}");
-            if (answersItself && seen.Add(id))
+            if (servesPortDirectly && seen.Add(id))
             {
                 yield return new ExposureDeclaration(id, ExposureKind.PublishedPort, service.Id, port.HostPort, port.At);
             }
@@ -27,10 +27,10 @@ internal static class ComposeExposures
     }
 
     /// <summary>Returns an unknown for each port whose host address depends on an unresolved variable.</summary>
-    public static IEnumerable<Unknown> Unknowns(ComposeService service) =>
+    public static IEnumerable<UnknownFact> GetUnresolvedPorts(ComposeService service) =>
         service
             .Ports.Where(p => p.IsLoopback is null)
-            .Select(p => new Unknown(
+            .Select(p => new UnknownFact(
                 $"published port of {service.Id}",
                 "its host address depends on a variable that has no default",
                 p.At.At

@@ -6,14 +6,14 @@ namespace Spof.Manifests.Compose;
 /// <param name="Rank">The precedence among base files. Compose uses the file with the lowest rank.</param>
 internal readonly record struct ComposeFileName(string? Variant, bool IsOverride, int Rank)
 {
-    private const string Override = "override";
+    private const string OverrideSuffix = "override";
 
     /// <summary>Parses the name of a file that was recognized by content. The name without extension is the variant.</summary>
-    public static ComposeFileName OfContent(string fileName)
+    public static ComposeFileName ParseNonstandardName(string fileName)
     {
         var stem = fileName[..fileName.LastIndexOf('.')];
-        return stem.EndsWith("." + Override, StringComparison.OrdinalIgnoreCase)
-            ? new ComposeFileName(stem[..^(Override.Length + 1)], true, 0)
+        return stem.EndsWith("." + OverrideSuffix, StringComparison.OrdinalIgnoreCase)
+            ? new ComposeFileName(stem[..^(OverrideSuffix.Length + 1)], true, 0)
             : new ComposeFileName(stem, false, 0);
     }
 
@@ -21,29 +21,29 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
     public static ComposeFileName? Parse(string fileName)
     {
         var name = fileName.AsSpan();
-        int extension;
+        int extensionLength;
         if (name.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase))
         {
-            extension = ".yaml".Length;
+            extensionLength = ".yaml".Length;
         }
         else if (name.EndsWith(".yml", StringComparison.OrdinalIgnoreCase))
         {
-            extension = ".yml".Length;
+            extensionLength = ".yml".Length;
         }
         else
         {
             return null;
         }
 
-        var stem = name[..^extension];
-        int prefix;
+        var stem = name[..^extensionLength];
+        int prefixLength;
         if (stem.StartsWith("docker-compose", StringComparison.OrdinalIgnoreCase))
         {
-            prefix = "docker-compose".Length;
+            prefixLength = "docker-compose".Length;
         }
         else if (stem.StartsWith("compose", StringComparison.OrdinalIgnoreCase))
         {
-            prefix = "compose".Length;
+            prefixLength = "compose".Length;
         }
         else
         {
@@ -51,8 +51,8 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
         }
 
         // Compose looks for files in this order: compose.yaml, compose.yml, docker-compose.yml, docker-compose.yaml.
-        var hasShortPrefix = prefix == "compose".Length;
-        var hasYamlExtension = extension == ".yaml".Length;
+        var hasShortPrefix = prefixLength == "compose".Length;
+        var hasYamlExtension = extensionLength == ".yaml".Length;
         var rank = (hasShortPrefix, hasYamlExtension) switch
         {
             (true, true) => 0,
@@ -60,7 +60,7 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
             (false, false) => 2,
             (false, true) => 3,
         };
-        var rest = stem[prefix..];
+        var rest = stem[prefixLength..];
         if (rest.IsEmpty)
         {
             return new ComposeFileName(null, false, rank);
@@ -72,14 +72,14 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
         }
 
         var variant = rest[1..];
-        if (variant.Equals(Override, StringComparison.OrdinalIgnoreCase))
+        if (variant.Equals(OverrideSuffix, StringComparison.OrdinalIgnoreCase))
         {
             return new ComposeFileName(null, true, rank);
         }
 
-        if (variant.EndsWith("." + Override, StringComparison.OrdinalIgnoreCase))
+        if (variant.EndsWith("." + OverrideSuffix, StringComparison.OrdinalIgnoreCase))
         {
-            return new ComposeFileName(variant[..^(Override.Length + 1)].ToString(), true, rank);
+            return new ComposeFileName(variant[..^(OverrideSuffix.Length + 1)].ToString(), true, rank);
         }
 
         return variant.IsEmpty ? null : new ComposeFileName(variant.ToString(), false, rank);

@@ -10,14 +10,16 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
 
     public string Name => FormatName;
 
-    public bool IsCandidate(string path) => FileNames.IsYaml(path) && !Kubernetes.Kustomize.KustomizeBuild.IsKustomization(path);
+    public bool IsCandidate(string path) =>
+        ManifestFileExtensions.IsYaml(path) && !Kubernetes.Kustomize.KustomizeBuilder.IsKustomization(path);
 
     // The Kubernetes format claims files first. Any remaining file with a Compose name is claimed here, even if it is invalid.
-    public bool Claims(ManifestFile file) => ComposeFileName.Parse(file.Name) is not null || ComposeContent.IsCompose(file);
+    public bool CanRead(ManifestFile file) =>
+        ComposeFileName.Parse(file.Name) is not null || ComposeContentDetector.IsCompose(file);
 
-    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)
+    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
     {
-        var current = new List<ManifestFile>();
+        var usableFiles = new List<ManifestFile>();
         foreach (var file in claimed)
         {
             if (file.Folder.Split('/').Contains(".devcontainer"))
@@ -26,24 +28,27 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
                     new Gap(file.Start, "Compose: not used, because a development container is not a deployment", GapKind.Note)
                 );
             }
-            else if (ComposeFileName.Parse(file.Name) is null && SideFolders.ReasonToLeaveOut(file.Path) is { } aside)
+            else if (
+                ComposeFileName.Parse(file.Name) is null
+                && NonProductFolders.GetExclusionReason(file.Path) is { } exclusionReason
+            )
             {
-                reading.AddGap(new Gap(file.Start, $"Compose: not used; {aside}", GapKind.Note));
+                reading.AddGap(new Gap(file.Start, $"Compose: not used; {exclusionReason}", GapKind.Note));
             }
-            else if (ComposeFaults.FaultInFile(file) is { } fault)
+            else if (ComposeFileValidator.Validate(file) is { } gap)
             {
-                reading.AddGap(fault);
+                reading.AddGap(gap);
             }
             else
             {
-                current.Add(file);
+                usableFiles.Add(file);
             }
         }
 
-        var groups = new ComposeGrouping(reading).Groups(current);
-        foreach (var (group, name) in ComposeProjectName.Assign(groups, reading.SystemName))
+        var groups = new ComposeFileGrouper(reading).CreateGroups(usableFiles);
+        foreach (var (group, name) in ComposeProjectNamer.AssignNames(groups, reading.SystemName))
         {
-            reading.Isolate(new(group.Files[0], 1), "reading a Compose project", () =>
+            reading.RunIsolated(new(group.Files[0], 1), "reading a Compose project", () =>
                 reading.AddTarget(new ComposeTargetReader(group, name, proxies, reading).Read())
             );
         }

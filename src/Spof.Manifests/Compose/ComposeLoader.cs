@@ -6,42 +6,42 @@ using Spof.Text;
 namespace Spof.Manifests.Compose;
 
 /// <summary>Loads and merges the files of one Compose project, following <c>include</c> and <c>extends</c>.</summary>
-internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables variables, Action<Gap> gap)
+internal sealed class ComposeLoader(ManifestScanContext reading, ComposeVariables variables, Action<Gap> reportGap)
 {
     private const int MaxDepth = 32;
     private const int MaxIncludes = 200;
 
     private readonly List<string> _files = [];
     private readonly Dictionary<string, List<SourcePosition>> _definitions = new(StringComparer.Ordinal);
-    private int _includes;
+    private int _includeCount;
 
     /// <summary>The files that were loaded through <c>include</c> or <c>extends</c>.</summary>
-    public HashSet<string> Consumed { get; } = new(StringComparer.Ordinal);
+    public HashSet<string> ReferencedFiles { get; } = new(StringComparer.Ordinal);
 
     public ComposeDocument Load(IReadOnlyList<string> paths)
     {
-        variables.SetProject(RootedPath.Folder(paths[0]));
-        var root = Merged(paths, []) ?? ComposeMerge.Map(new SourcePosition(paths[0], 1), []);
+        variables.LoadProjectVariables(RepositoryPath.GetFolder(paths[0]));
+        var root = LoadAndMerge(paths, []) ?? ComposeMerger.CreateMapping(new SourcePosition(paths[0], 1), []);
         return new ComposeDocument(root, _files, _definitions);
     }
 
-    private YamlNode? Merged(IReadOnlyList<string> paths, HashSet<string> open)
+    private YamlNode? LoadAndMerge(IReadOnlyList<string> paths, HashSet<string> includeChain)
     {
         YamlNode? merged = null;
         foreach (var path in paths)
         {
-            if (File(path, open) is { } root)
+            if (LoadFile(path, includeChain) is { } root)
             {
-                merged = merged is null ? root : ComposeMerge.Documents(merged, root);
+                merged = merged is null ? root : ComposeMerger.MergeDocuments(merged, root);
             }
         }
 
         return merged;
     }
 
-    private YamlNode? File(string path, HashSet<string> open)
+    private YamlNode? LoadFile(string path, HashSet<string> includeChain)
     {
-        if (Document(path) is not { } root)
+        if (ReadDocument(path) is not { } root)
         {
             return null;
         }
@@ -53,26 +53,26 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
 
         foreach (var (name, at, _) in root["services"]?.Entries ?? [])
         {
-            var places = _definitions.GetOrNew(name);
-            if (!places.Contains(at))
+            var locations = _definitions.GetOrAddNew(name);
+            if (!locations.Contains(at))
             {
-                places.Add(at);
+                locations.Add(at);
             }
         }
 
-        root = WithExtensions(root, path);
+        root = ResolveExtends(root, path);
         foreach (var include in root["include"]?.Items ?? [])
         {
-            if (Included(include, path, [.. open, path]) is { } included)
+            if (LoadInclude(include, path, [.. includeChain, path]) is { } included)
             {
-                root = ComposeMerge.Documents(included, root);
+                root = ComposeMerger.MergeDocuments(included, root);
             }
         }
 
         return root;
     }
 
-    private YamlNode? Document(string path)
+    private YamlNode? ReadDocument(string path)
     {
         if (reading.Files.Open(path) is not { } file)
         {
@@ -82,31 +82,33 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
         reading.AddInput(path, ComposeFormat.FormatName);
         foreach (var error in file.Yaml.Errors)
         {
-            gap(error.ToGap());
+            reportGap(error.ToGap());
         }
 
         return file.Yaml.Documents.FirstOrDefault(d => d is YamlMapping);
     }
 
-    private YamlNode? Included(YamlNode include, string from, HashSet<string> open)
+    private YamlNode? LoadInclude(YamlNode include, string includingPath, HashSet<string> includeChain)
     {
-        var folder = RootedPath.Folder(from);
-        var written = include.Text is not null ? [include] : ComposeContext.Many(include["path"]).ToList();
+        var folder = RepositoryPath.GetFolder(includingPath);
+        var pathNodes = include.Text is not null ? [include] : ComposeContext.GetItemsOrSelf(include["path"]).ToList();
         var paths = new List<string>();
-        foreach (var node in written)
+        foreach (var node in pathNodes)
         {
-            if (Path(node, folder, "included file") is not { } path)
+            if (ResolveFilePath(node, folder, "included file") is not { } path)
             {
                 continue;
             }
 
-            if (open.Contains(path) || open.Count > MaxDepth)
+            if (includeChain.Contains(path) || includeChain.Count > MaxDepth)
             {
-                gap(new Gap(node.At, "Compose: include is circular", GapKind.Error));
+                reportGap(new Gap(node.At, "Compose: include is circular", GapKind.Error));
             }
-            else if (++_includes > MaxIncludes)
+            else if (++_includeCount > MaxIncludes)
             {
-                gap(new Gap(node.At, $"Compose: more than {MaxIncludes} includes in one project are not read", GapKind.Error));
+                reportGap(
+                    new Gap(node.At, $"Compose: more than {MaxIncludes} includes in one project are not read", GapKind.Error)
+                );
             }
             else
             {
@@ -119,10 +121,10 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
             return null;
         }
 
-        var ownFolder = RootedPath.Folder(paths[0]);
-        if (include["project_directory"] is { } directory && RootedPath.Resolve(folder, Expand(directory).Text) != ownFolder)
+        var ownFolder = RepositoryPath.GetFolder(paths[0]);
+        if (include["project_directory"] is { } directory && RepositoryPath.Resolve(folder, Expand(directory).Text) != ownFolder)
         {
-            gap(
+            reportGap(
                 new Gap(
                     directory.At,
                     "Compose: project_directory is not applied; paths are relative to the included file's folder"
@@ -134,27 +136,30 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
         {
             variables.SetEnvFiles(
                 ownFolder,
-                [.. ComposeContext.Many(envFiles).Select(n => Path(n, folder, "env file")).OfType<string>()]
+                [.. ComposeContext.GetItemsOrSelf(envFiles).Select(n => ResolveFilePath(n, folder, "env file")).OfType<string>()]
             );
         }
 
-        Consumed.UnionWith(paths);
-        return Merged(paths, open);
+        ReferencedFiles.UnionWith(paths);
+        return LoadAndMerge(paths, includeChain);
     }
 
-    private YamlNode WithExtensions(YamlNode root, string path)
+    private YamlNode ResolveExtends(YamlNode root, string path)
     {
         if (root["services"] is not YamlMapping services || !services.Entries.Any(s => s.Value["extends"] is not null))
         {
             return root;
         }
 
-        var resolved = services.Entries.Select(s => s with { Value = Extended(s.Key, s.Value, path, []) });
-        var section = ComposeMerge.Map(services.At, resolved);
-        return ComposeMerge.Map(root.At, root.Entries.Select(e => e.Key == "services" ? e with { Value = section } : e));
+        var resolved = services.Entries.Select(s => s with { Value = ResolveServiceExtends(s.Key, s.Value, path, []) });
+        var section = ComposeMerger.CreateMapping(services.At, resolved);
+        return ComposeMerger.CreateMapping(
+            root.At,
+            root.Entries.Select(e => e.Key == "services" ? e with { Value = section } : e)
+        );
     }
 
-    private YamlNode Extended(string name, YamlNode service, string path, HashSet<(string, string)> open)
+    private YamlNode ResolveServiceExtends(string name, YamlNode service, string path, HashSet<(string, string)> visited)
     {
         if (service["extends"] is not { } extends)
         {
@@ -162,51 +167,53 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
         }
 
         var baseName = extends.Text ?? extends["service"]?.Text;
-        var basePath = extends["file"] is { } file ? Path(file, RootedPath.Folder(path), "extended file") : path;
+        var basePath = extends["file"] is { } file
+            ? ResolveFilePath(file, RepositoryPath.GetFolder(path), "extended file")
+            : path;
         if (baseName is null || basePath is null)
         {
             return service;
         }
 
-        if (!open.Add((path, name)) || open.Count > MaxDepth)
+        if (!visited.Add((path, name)) || visited.Count > MaxDepth)
         {
-            gap(new Gap(extends.At, "Compose: extends is circular", GapKind.Error));
+            reportGap(new Gap(extends.At, "Compose: extends is circular", GapKind.Error));
             return service;
         }
 
         if (basePath != path)
         {
-            Consumed.Add(basePath);
+            ReferencedFiles.Add(basePath);
             if (!_files.Contains(basePath))
             {
                 _files.Add(basePath);
             }
         }
 
-        if (Document(basePath)?["services"]?[baseName] is not { } lower)
+        if (ReadDocument(basePath)?["services"]?[baseName] is not { } baseService)
         {
-            gap(new Gap(extends.At, $"Compose: the extended service '{baseName}' is not defined", GapKind.Error));
+            reportGap(new Gap(extends.At, $"Compose: the extended service '{baseName}' is not defined", GapKind.Error));
             return service;
         }
 
-        return ComposeMerge.Services(Extended(baseName, lower, basePath, open), service);
+        return ComposeMerger.MergeServices(ResolveServiceExtends(baseName, baseService, basePath, visited), service);
     }
 
     /// <summary>Resolves a path to a scanned file. Reports a gap and returns null if there is no such file.</summary>
-    private string? Path(YamlNode node, string folder, string what)
+    private string? ResolveFilePath(YamlNode node, string folder, string description)
     {
         var text = Expand(node);
         if (!text.IsKnown)
         {
-            gap(new Gap(node.At, $"Compose: {what} is unknown: {text.UnknownReason}"));
+            reportGap(new Gap(node.At, $"Compose: {description} is unknown: {text.UnknownReason}"));
         }
-        else if (RootedPath.Resolve(folder, text.Text) is not { } path)
+        else if (RepositoryPath.Resolve(folder, text.Text) is not { } path)
         {
-            gap(new Gap(node.At, $"Compose: {what} is outside the scanned folder"));
+            reportGap(new Gap(node.At, $"Compose: {description} is outside the scanned folder"));
         }
         else if (!reading.Files.Contains(path))
         {
-            gap(new Gap(node.At, $"Compose: {what} '{path}' is not in the scanned folder"));
+            reportGap(new Gap(node.At, $"Compose: {description} '{path}' is not in the scanned folder"));
         }
         else
         {
@@ -217,5 +224,5 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
     }
 
     private InterpolatedText Expand(YamlNode node) =>
-        Interpolation.Expand(node.Text ?? "", name => variables.Find(name, RootedPath.Folder(node.At.Path)));
+        VariableInterpolator.Expand(node.Text ?? "", name => variables.Find(name, RepositoryPath.GetFolder(node.At.Path)));
 }

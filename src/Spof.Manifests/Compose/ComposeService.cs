@@ -31,13 +31,13 @@ internal sealed record ComposeService
     public required ComposeEnvironment Environment { get; init; }
 
     /// <summary>The effective entry point and command. The image supplies them if the service does not.</summary>
-    public required IReadOnlyList<string> Words { get; init; }
+    public required IReadOnlyList<string> CommandLine { get; init; }
 
     /// <summary>The location of the command, or of the service if the command comes from the image.</summary>
-    public required SourcePosition WordsAt { get; init; }
+    public required SourcePosition CommandLineAt { get; init; }
 
     /// <summary>The service name followed by its other host names. Empty if the service has no network of its own.</summary>
-    public required IReadOnlyList<string> Names { get; init; }
+    public required IReadOnlyList<string> HostNames { get; init; }
 
     public required IReadOnlyList<PublishedPort> Ports { get; init; }
 
@@ -45,31 +45,31 @@ internal sealed record ComposeService
 
     public required IReadOnlyList<DependsOnDeclaration> DependsOn { get; init; }
 
-    public required IReadOnlyList<Unknown> Unknowns { get; init; }
+    public required IReadOnlyList<UnknownFact> Unknowns { get; init; }
 
     /// <summary>The configuration files that are available to the container, and those that are missing from the scan.</summary>
-    public required ContainerFiles Files { get; init; }
+    public required ComposeContainerFiles Files { get; init; }
 
     /// <summary>Converts the service to the format-independent view that cluster and proxy detection use.</summary>
     public ContainerView ToView(ComposeContext context) =>
         new()
         {
             WorkloadId = Id,
-            Scope = context.Project,
+            Scope = context.ProjectName,
             Instances = Instances,
             Image = Image?.Text,
             Build = Build.Declaration is { } build ? (build.Context, build.Dockerfile) : null,
-            Arguments = [.. Words.Select(w => new CommandArgument(w, WordsAt))],
-            Variable = Environment.Find,
+            Arguments = [.. CommandLine.Select(w => new CommandArgument(w, CommandLineAt))],
+            FindVariable = Environment.Find,
             Files = Files.All,
             HasHealthCheck =
                 Node["healthcheck"] is { IsNull: false } check
-                && check["disable"]?.Boolean != true
+                && check["disable"]?.BooleanValue != true
                 && check["test"]?.Items is not [{ Text: "NONE" }],
             Labels = new[] { Node["labels"], Node.Find("deploy", "labels") }
                 .OfType<YamlNode>()
-                .SelectMany(l => ComposeMerge.KeyedList(l).Entries)
-                .Select(label => (label.Key, context.Expand(label.Value).Text, label.KeyAt)),
+                .SelectMany(l => ComposeMerger.NormalizeKeyValueList(l).Entries)
+                .Select(label => (label.Key, context.Expand(label.Value).Text, label.KeyPosition)),
         };
 }
 
@@ -104,10 +104,11 @@ internal sealed record ComposeImageBuild(
     BuildDeclaration? Declaration,
     Dockerfile? Dockerfile,
     DockerfileStage? Stage,
-    ImageEntry? Entry
+    ImageEntryPoint? Entry
 )
 {
     public static ComposeImageBuild None { get; } = new(null, null, null, null);
 
-    public IEnumerable<DockerfileStage> Lineage => Dockerfile is not null && Stage is not null ? Dockerfile.Lineage(Stage) : [];
+    public IEnumerable<DockerfileStage> StageAndAncestors =>
+        Dockerfile is not null && Stage is not null ? Dockerfile.GetStageAndAncestors(Stage) : [];
 }

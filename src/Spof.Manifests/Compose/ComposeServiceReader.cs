@@ -8,87 +8,90 @@ internal static class ComposeServiceReader
 {
     public static ComposeService Read(string name, YamlNode node, SourcePosition at, ComposeContext context)
     {
-        var unknowns = new List<Unknown>();
-        var (instances, instancesAt) = Instances(name, node, at, context);
+        var unknowns = new List<UnknownFact>();
+        var (instances, instancesAt) = ReadInstanceCount(name, node, at, context);
         var build = ComposeBuildReader.Read(node, context, unknowns);
-        var (words, wordsAt) = Words(node, at, build, context);
+        var (words, wordsAt) = ReadCommandLine(node, at, build, context);
         var imageNode = node["image"];
-        var image = imageNode is null ? null : Image(context.Expand(imageNode));
+        var image = imageNode is null ? null : RemoveImageCredentials(context.Expand(imageNode));
         // An unknown registry or tag does not affect the analysis, and the name of a built image is only a label.
-        if (image is { IsKnown: false } && node["build"] is null && ImageName.Short(image.Text).Contains('$'))
+        if (image is { IsKnown: false } && node["build"] is null && ImageName.GetShortName(image.Text).Contains('$'))
         {
-            unknowns.Add(new Unknown("image", image.UnknownReason!, imageNode!.At));
+            unknowns.Add(new UnknownFact("image", image.UnknownReason!, imageNode!.At));
         }
 
         if (image is null && node["build"] is null)
         {
-            context.Gap(at, $"service '{name}' has neither image nor build", GapKind.Error);
+            context.ReportGap(at, $"service '{name}' has neither image nor build", GapKind.Error);
         }
 
         foreach (var link in node["external_links"]?.Items ?? [])
         {
-            unknowns.Add(new Unknown("external link", "it refers to a container of another project", link.At));
+            unknowns.Add(new UnknownFact("external link", "it refers to a container of another project", link.At));
         }
 
-        var mounts = ComposeMounts.Read(node, context);
+        var mounts = ComposeMountReader.Read(node, context);
         return new ComposeService
         {
-            Id = context.Id(name),
+            Id = context.GetServiceId(name),
             Name = name,
             Node = node,
             At = at,
             Instances = instances,
             InstancesAt = instancesAt,
             Image = image,
-            ImageAt = image is null ? null : ComposeContext.At(imageNode!.At, $"image: {image.Text}"),
-            Build = Started(build, node, words, wordsAt),
+            ImageAt = image is null ? null : ComposeContext.CreateEvidence(imageNode!.At, $"image: {image.Text}"),
+            Build = ApplyCommandOverride(build, node, words, wordsAt),
             Environment = ComposeEnvironment.Read(node, build, context),
-            Words = words,
-            WordsAt = wordsAt,
-            Names = Names(name, node, context),
-            Ports = ComposePorts.Published(node, context),
+            CommandLine = words,
+            CommandLineAt = wordsAt,
+            HostNames = ReadHostNames(name, node, context),
+            Ports = ComposePortReader.ReadPublishedPorts(node, context),
             Mounts = mounts,
-            Files = new ContainerFiles(build, mounts, context),
-            DependsOn = DependsOn(node, context),
+            Files = new ComposeContainerFiles(build, mounts, context),
+            DependsOn = ReadDependencies(node, context),
             Unknowns = unknowns,
         };
     }
 
-    private static InterpolatedText Image(InterpolatedText written) =>
-        written with
+    private static InterpolatedText RemoveImageCredentials(InterpolatedText image) =>
+        image with
         {
-            Text = ImageReference.WithoutUser(written.Text),
+            Text = ImageReference.RemoveCredentials(image.Text),
         };
 
-    private static (Count, Evidence) Instances(string name, YamlNode node, SourcePosition at, ComposeContext context)
+    private static (Count, Evidence) ReadInstanceCount(string name, YamlNode node, SourcePosition at, ComposeContext context)
     {
         if (node.Find("deploy", "mode")?.Text is "global" or "global-job")
         {
             var mode = node.Find("deploy", "mode")!;
-            return (Count.Unknown("one instance on every node of the swarm"), ComposeContext.At(mode.At, $"mode: {mode.Text}"));
+            return (
+                Count.CreateUnknown("one instance on every node of the swarm"),
+                ComposeContext.CreateEvidence(mode.At, $"mode: {mode.Text}")
+            );
         }
 
         if ((node["scale"] ?? node.Find("deploy", "replicas")) is not { IsNull: false } written)
         {
-            return (Count.Exactly(1), ComposeContext.At(at, $"{name}:"));
+            return (Count.FromExact(1), ComposeContext.CreateEvidence(at, $"{name}:"));
         }
 
         var text = context.Expand(written);
-        var evidence = ComposeContext.At(written.At, $"replicas: {text.Text}");
+        var evidence = ComposeContext.CreateEvidence(written.At, $"replicas: {text.Text}");
         if (!text.IsKnown)
         {
-            return (Count.Unknown(text.UnknownReason!), evidence);
+            return (Count.CreateUnknown(text.UnknownReason!), evidence);
         }
 
         return int.TryParse(text.Text, out var number) && number >= 0
-            ? (Count.Exactly(number), evidence)
-            : (Count.Unknown("the number of instances is not an integer"), evidence);
+            ? (Count.FromExact(number), evidence)
+            : (Count.CreateUnknown("the number of instances is not an integer"), evidence);
     }
 
     /// <summary>
     /// Returns the entry point followed by the command. Overriding the entry point discards the image's command.
     /// </summary>
-    private static (IReadOnlyList<string> Words, SourcePosition At) Words(
+    private static (IReadOnlyList<string> Words, SourcePosition At) ReadCommandLine(
         YamlNode node,
         SourcePosition at,
         ComposeImageBuild build,
@@ -103,21 +106,23 @@ internal static class ComposeServiceReader
         }
 
         IEnumerable<string> inherited = build
-            .Lineage.Select(s => s.EntryPoint)
+            .StageAndAncestors.Select(s => s.EntryPoint)
             .OfType<DockerfileCommand>()
             .FirstOrDefault()
             ?.Words
             ?? [];
-        var first = entryPoint is null ? inherited : Split(entryPoint, context);
-        var second = command is null ? [] : Split(command, context);
-        return ([.. first, .. second], (entryPoint ?? command)!.At);
+        var entryPointWords = entryPoint is null ? inherited : SplitCommand(entryPoint, context);
+        var commandWords = command is null ? [] : SplitCommand(command, context);
+        return ([.. entryPointWords, .. commandWords], (entryPoint ?? command)!.At);
     }
 
-    private static IEnumerable<string> Split(YamlNode node, ComposeContext context) =>
-        node is YamlSequence ? node.Items.Select(i => context.Expand(i).Text) : CommandWords.Split(context.Expand(node).Text);
+    private static IEnumerable<string> SplitCommand(YamlNode node, ComposeContext context) =>
+        node is YamlSequence
+            ? node.Items.Select(i => context.Expand(i).Text)
+            : CommandLineTokenizer.Split(context.Expand(node).Text);
 
     /// <summary>Returns the build with its entry assembly taken from the service's command, if the service sets one.</summary>
-    private static ComposeImageBuild Started(
+    private static ComposeImageBuild ApplyCommandOverride(
         ComposeImageBuild build,
         YamlNode node,
         IReadOnlyList<string> words,
@@ -130,18 +135,18 @@ internal static class ComposeServiceReader
         }
 
         var isDotnet = declaration.EntryAssembly is not null || !declaration.ProjectFiles.IsEmpty;
-        var assembly = ImageEntry.Assembly([.. words], isDotnet);
+        var assembly = ImageEntryPoint.FindEntryAssembly([.. words], isDotnet);
         return build with
         {
             Declaration = declaration with
             {
                 EntryAssembly = assembly,
-                EntryAt = assembly is null ? null : ComposeContext.At(at, $"starts {assembly}"),
+                EntryAt = assembly is null ? null : ComposeContext.CreateEvidence(at, $"starts {assembly}"),
             },
         };
     }
 
-    private static List<string> Names(string name, YamlNode node, ComposeContext context)
+    private static List<string> ReadHostNames(string name, YamlNode node, ComposeContext context)
     {
         // A container that shares the network of the host or of another container has no name in the project's network.
         var mode = node["network_mode"]?.Text;
@@ -151,41 +156,45 @@ internal static class ComposeServiceReader
         }
 
         var names = new List<string> { name };
-        Add(context.Expand(node["container_name"]).Text);
+        AddHostName(context.Expand(node["container_name"]).Text);
         var host = context.Expand(node["hostname"]).Text;
-        Add(host);
+        AddHostName(host);
         if (host.Length > 0 && context.Expand(node["domainname"]).Text is { Length: > 0 } domain)
         {
-            Add(host + "." + domain);
+            AddHostName(host + "." + domain);
         }
 
         foreach (var (_, _, network) in node["networks"]?.Entries ?? [])
         {
             foreach (var alias in network["aliases"]?.Items ?? [])
             {
-                Add(context.Expand(alias).Text);
+                AddHostName(context.Expand(alias).Text);
             }
 
-            Add(context.Expand(network["ipv4_address"]).Text);
+            AddHostName(context.Expand(network["ipv4_address"]).Text);
         }
 
         return names;
 
-        void Add(string other)
+        void AddHostName(string hostName)
         {
-            if (other.Length > 0 && !other.Contains('$') && !names.Contains(other))
+            if (hostName.Length > 0 && !hostName.Contains('$') && !names.Contains(hostName))
             {
-                names.Add(other);
+                names.Add(hostName);
             }
         }
     }
 
-    private static List<DependsOnDeclaration> DependsOn(YamlNode node, ComposeContext context)
+    private static List<DependsOnDeclaration> ReadDependencies(YamlNode node, ComposeContext context)
     {
-        var needs = new List<DependsOnDeclaration>();
-        foreach (var (name, at, value) in node["depends_on"] is { } written ? ComposeMerge.NamedList(written).Entries : [])
+        var dependencies = new List<DependsOnDeclaration>();
+        foreach (
+            var (name, at, value) in node["depends_on"] is { } dependsOnNode
+                ? ComposeMerger.NormalizeNameList(dependsOnNode).Entries
+                : []
+        )
         {
-            if (value["required"]?.Boolean == false)
+            if (value["required"]?.BooleanValue == false)
             {
                 continue;
             }
@@ -199,27 +208,31 @@ internal static class ComposeServiceReader
                 ),
                 _ => (StartCondition.Started, $"depends_on: {name}"),
             };
-            needs.Add(new DependsOnDeclaration(context.Id(name), condition, ComposeContext.At(at, text)));
+            dependencies.Add(
+                new DependsOnDeclaration(context.GetServiceId(name), condition, ComposeContext.CreateEvidence(at, text))
+            );
         }
 
         foreach (var link in node["links"]?.Items ?? [])
         {
-            Add(context.Expand(link).Text.Split(':')[0], link.At, "links");
+            AddImplicitDependency(context.Expand(link).Text.Split(':')[0], link.At, "links");
         }
 
         if (node["network_mode"] is { Text: { } mode } modeNode && mode.StartsWith("service:", StringComparison.Ordinal))
         {
-            Add(mode["service:".Length..], modeNode.At, "network_mode: service");
+            AddImplicitDependency(mode["service:".Length..], modeNode.At, "network_mode: service");
         }
 
-        return needs;
+        return dependencies;
 
-        void Add(string name, SourcePosition at, string key)
+        void AddImplicitDependency(string name, SourcePosition at, string key)
         {
-            var id = context.Id(name);
-            if (!needs.Any(n => n.TargetId == id))
+            var id = context.GetServiceId(name);
+            if (!dependencies.Any(n => n.TargetId == id))
             {
-                needs.Add(new DependsOnDeclaration(id, StartCondition.Started, ComposeContext.At(at, $"{key}: {name}")));
+                dependencies.Add(
+                    new DependsOnDeclaration(id, StartCondition.Started, ComposeContext.CreateEvidence(at, $"{key}: {name}"))
+                );
             }
         }
     }

@@ -11,25 +11,25 @@ internal sealed class ComposeTargetReader(
     ComposeGroup group,
     string project,
     IReadOnlyList<IProxyConfigParser> parsers,
-    ManifestReading reading
+    ManifestScanContext reading
 )
 {
     private readonly ComposeContext _context = new(group, project, reading);
 
     public TargetDeclaration Read()
     {
-        var services = Services();
+        var services = ReadServices();
         var views = services.ConvertAll(s => s.ToView(_context));
-        var names = ComposeNames.NamesOfServices(services, _context);
-        var clusters = ClusterDetection.Find(views, new HostNames(names));
+        var names = ComposeHostNameReader.ReadHostNames(services, _context);
+        var clusters = ClusterDetector.FindMemberships(views, new WorkloadHostResolver(names));
         var jobs = services
             .SelectMany(s => s.DependsOn)
             .Where(d => d.Condition == StartCondition.Completed)
             .Select(d => d.TargetId)
             .ToHashSet(StringComparer.Ordinal);
-        var sidecars = DaprSidecars.OfServices(services.Zip(views), _context, reading);
-        var proxies = new ComposeProxies(parsers, views, _context);
-        var routes = services.Zip(views, (s, view) => (Service: s, Proxy: proxies.RoutesOfService(s, view))).ToList();
+        var sidecars = DaprSidecarDetector.FindComposeSidecars(services.Zip(views), _context, reading);
+        var proxies = new ComposeProxyRouteReader(parsers, views, _context);
+        var routes = services.Zip(views, (s, view) => (Service: s, Proxy: proxies.ReadRoutes(s, view))).ToList();
         reading.AddGaps(routes.SelectMany(r => r.Proxy.Gaps));
 
         return new TargetDeclaration
@@ -41,63 +41,74 @@ internal sealed class ComposeTargetReader(
             [
                 .. services
                     .Select(s =>
-                        Clouds.WorkloadChecks.OfCompose(
-                            ComposeWorkload.WorkloadOfService(s, IsJob(s, jobs), Definitions(s), _context),
+                        Clouds.WorkloadCheckRunner.AddComposeChecks(
+                            ComposeWorkloadFactory.CreateWorkload(s, IsJob(s, jobs), GetDefinitionLocations(s), _context),
                             s.Node,
                             reading
                         )
                     )
-                    .Select(w => DaprSidecars.Recognise(w with { Dapr = sidecars.GetValueOrDefault(w.Id) }))
-                    .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w),
+                    .Select(w =>
+                        DaprSidecarDetector.ClassifyControlPlaneWorkload(w with { Dapr = sidecars.GetValueOrDefault(w.Id) })
+                    )
+                    .Select(w => clusters.GetValueOrDefault(w.Id)?.ApplyTo(w) ?? w),
             ],
             Names = names,
             Routes = [.. routes.SelectMany(r => r.Proxy.Routes)],
-            OwnAnswers = [.. routes.SelectMany(r => r.Proxy.OwnPorts, (r, port) => new OwnAnswerDeclaration(r.Service.Id, port))],
-            Exposures = [.. routes.SelectMany(r => ComposeExposures.ExposuresOfService(r.Service, r.Proxy))],
-            Domains = Domains(services),
-            Unknowns = [.. routes.SelectMany(r => r.Proxy.Unknowns.Concat(ComposeExposures.Unknowns(r.Service)))],
+            DirectResponses =
+            [
+                .. routes.SelectMany(
+                    r => r.Proxy.SelfServedPorts,
+                    (r, port) => new DirectResponseDeclaration(r.Service.Id, port)
+                ),
+            ],
+            Exposures = [.. routes.SelectMany(r => ComposeExposures.GetExposures(r.Service, r.Proxy))],
+            Domains = CreateFailureDomains(services),
+            Unknowns = [.. routes.SelectMany(r => r.Proxy.Unknowns.Concat(ComposeExposures.GetUnresolvedPorts(r.Service)))],
         };
     }
 
-    private ImmutableArray<DomainDeclaration> Domains(List<ComposeService> services)
+    private ImmutableArray<DomainDeclaration> CreateFailureDomains(List<ComposeService> services)
     {
-        if (services.Count > 0 && services.TrueForAll(s => ComposeWorkload.IsForSwarm(s.Node)))
+        if (services.Count > 0 && services.TrueForAll(s => ComposeWorkloadFactory.IsSwarmService(s.Node)))
         {
             return [];
         }
 
-        var evidence = ComposeContext.At(new SourcePosition(group.Files[0], 1), $"Compose project {project}: {FileNames()}");
-        return [new DomainDeclaration($"domain:host/{project}", DomainKind.Host, null, evidence)];
+        var evidence = ComposeContext.CreateEvidence(
+            new SourcePosition(group.Files[0], 1),
+            $"Compose project {project}: {FormatFileNames()}"
+        );
+        return [new DomainDeclaration($"domain:host/{project}", FailureDomainKind.Host, null, evidence)];
     }
 
-    private string FileNames() => string.Join(", ", group.Document.Files.Select(RootedPath.FileName));
+    private string FormatFileNames() => string.Join(", ", group.Document.Files.Select(RepositoryPath.GetFileName));
 
-    private IReadOnlyList<SourcePosition> Definitions(ComposeService service) =>
+    private IReadOnlyList<SourcePosition> GetDefinitionLocations(ComposeService service) =>
         group.Document.Definitions.GetValueOrDefault(service.Name) ?? [];
 
-    private List<ComposeService> Services()
+    private List<ComposeService> ReadServices()
     {
-        var active = ActiveProfiles();
+        var active = GetActiveProfiles();
         var services = new List<ComposeService>();
-        var leftOut = new HashSet<string>(StringComparer.Ordinal);
+        var inactiveServiceIds = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (name, keyAt, node) in group.Document.Services)
         {
-            var at = group.Document.Definitions.TryGetValue(name, out var places) ? places[0] : keyAt;
+            var at = group.Document.Definitions.TryGetValue(name, out var locations) ? locations[0] : keyAt;
             if (node is not YamlMapping)
             {
-                _context.Gap(at, $"service '{name}' is not a mapping", GapKind.Error);
+                _context.ReportGap(at, $"service '{name}' is not a mapping", GapKind.Error);
                 continue;
             }
 
-            var profiles = ComposeContext.Many(node["profiles"]).Select(p => _context.Expand(p).Text).ToList();
+            var profiles = ComposeContext.GetItemsOrSelf(node["profiles"]).Select(p => _context.Expand(p).Text).ToList();
             if (profiles.Count > 0 && !active.Contains("*") && !profiles.Exists(active.Contains))
             {
-                _context.Gap(
+                _context.ReportGap(
                     at,
                     $"service '{name}' is not analyzed, because its profile '{profiles[0]}' is not active",
                     GapKind.Note
                 );
-                leftOut.Add(_context.Id(name));
+                inactiveServiceIds.Add(_context.GetServiceId(name));
                 continue;
             }
 
@@ -105,16 +116,26 @@ internal sealed class ComposeTargetReader(
         }
 
         var ids = services.Select(s => s.Id).ToHashSet(StringComparer.Ordinal);
-        _context.TellMissingDockerfiles();
-        return [.. services.Select(s => WithKnownNeeds(s, ids, leftOut))];
+        _context.ReportMissingDockerfiles();
+        return [.. services.Select(s => RemoveUnresolvedDependencies(s, ids, inactiveServiceIds))];
     }
 
-    private ComposeService WithKnownNeeds(ComposeService service, HashSet<string> ids, HashSet<string> leftOut)
+    private ComposeService RemoveUnresolvedDependencies(
+        ComposeService service,
+        HashSet<string> ids,
+        HashSet<string> inactiveServiceIds
+    )
     {
-        foreach (var need in service.DependsOn.Where(d => !ids.Contains(d.TargetId)))
+        foreach (var dependency in service.DependsOn.Where(d => !ids.Contains(d.TargetId)))
         {
-            var reason = leftOut.Contains(need.TargetId) ? "whose profile is not active" : "which is not defined";
-            _context.Gap(need.At.At, $"service '{service.Name}' depends on '{need.TargetId}', {reason}", GapKind.Error);
+            var reason = inactiveServiceIds.Contains(dependency.TargetId)
+                ? "whose profile is not active"
+                : "which is not defined";
+            _context.ReportGap(
+                dependency.At.At,
+                $"service '{service.Name}' depends on '{dependency.TargetId}', {reason}",
+                GapKind.Error
+            );
         }
 
         return service.DependsOn.All(d => ids.Contains(d.TargetId))
@@ -125,9 +146,9 @@ internal sealed class ComposeTargetReader(
             };
     }
 
-    private HashSet<string> ActiveProfiles()
+    private HashSet<string> GetActiveProfiles()
     {
-        var variable = group.Variables.Find("COMPOSE_PROFILES", RootedPath.Folder(group.Files[0]));
+        var variable = group.Variables.Find("COMPOSE_PROFILES", RepositoryPath.GetFolder(group.Files[0]));
         return variable is { IsKnown: true }
             ? new HashSet<string>(
                 variable.Text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
@@ -136,6 +157,6 @@ internal sealed class ComposeTargetReader(
             : [];
     }
 
-    private static bool IsJob(ComposeService service, HashSet<string> completed) =>
-        completed.Contains(service.Id) || service.Node.Find("deploy", "mode")?.Text is "replicated-job" or "global-job";
+    private static bool IsJob(ComposeService service, HashSet<string> awaitedJobIds) =>
+        awaitedJobIds.Contains(service.Id) || service.Node.Find("deploy", "mode")?.Text is "replicated-job" or "global-job";
 }

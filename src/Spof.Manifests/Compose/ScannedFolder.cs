@@ -6,17 +6,17 @@ namespace Spof.Manifests.Compose;
 internal static class ScannedFolder
 {
     /// <summary>Returns the files under a folder in ordinal order. The folder is relative to the root, which is "".</summary>
-    public static IEnumerable<string> Paths(FileSet files, string folder)
+    public static IEnumerable<string> EnumerateFiles(ScannedFiles files, string folder)
     {
         var prefix = folder.Length == 0 ? "" : folder + "/";
         var paths = files.Paths;
-        for (var i = FirstAtLeast(paths, prefix); i < paths.Count && paths[i].StartsWith(prefix, StringComparison.Ordinal); i++)
+        for (var i = FindLowerBound(paths, prefix); i < paths.Count && paths[i].StartsWith(prefix, StringComparison.Ordinal); i++)
         {
             yield return paths[i];
         }
     }
 
-    private static int FirstAtLeast(IReadOnlyList<string> sorted, string value)
+    private static int FindLowerBound(IReadOnlyList<string> sorted, string value)
     {
         var (low, high) = (0, sorted.Count);
         while (low < high)

@@ -7,7 +7,7 @@ namespace Spof.Manifests.Containers;
 internal static class CommandLineSettings
 {
     /// <summary>The settings of the .NET host itself, which never reference a dependency.</summary>
-    private static readonly string[] HostKeys =
+    private static readonly string[] DotnetHostKeys =
     [
         "urls",
         "http_ports",
@@ -20,21 +20,21 @@ internal static class CommandLineSettings
 
     /// <summary>Returns the key and value of each setting, with the index of the word that contains the key.</summary>
     /// <param name="words">The command and its arguments.</param>
-    public static IEnumerable<(string Key, string Value, int Index)> SettingsInArguments(IReadOnlyList<string> words)
+    public static IEnumerable<(string Key, string Value, int Index)> ParseSettings(IReadOnlyList<string> words)
     {
-        var isDotnet = IsDotnet(words);
+        var isDotnet = IsDotnetCommand(words);
         for (var i = 0; i < words.Count; i++)
         {
             var word = words[i];
-            var mark = word switch
+            var prefixLength = word switch
             {
                 ['-', '-', ..] => 2,
                 ['/', ..] => 1,
                 _ => 0,
             };
             var equals = word.IndexOf('=', StringComparison.Ordinal);
-            var key = equals < 0 ? word[mark..] : word[mark..equals];
-            if (!IsKey(key, isDotnet && mark == 2))
+            var key = equals < 0 ? word[prefixLength..] : word[prefixLength..equals];
+            if (!IsConfigurationKey(key, isDotnet && prefixLength == 2))
             {
                 continue;
             }
@@ -43,25 +43,25 @@ internal static class CommandLineSettings
             {
                 yield return (key, word[(equals + 1)..], i);
             }
-            else if (mark > 0 && i + 1 < words.Count && !words[i + 1].StartsWith("--", StringComparison.Ordinal))
+            else if (prefixLength > 0 && i + 1 < words.Count && !words[i + 1].StartsWith("--", StringComparison.Ordinal))
             {
                 yield return (key, words[++i], i - 1);
             }
         }
     }
 
-    private static bool IsDotnet(IReadOnlyList<string> words) =>
+    private static bool IsDotnetCommand(IReadOnlyList<string> words) =>
         words.Any(w => w.EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
-        && words.Any(w => RootedPath.FileName(w) == "dotnet");
+        && words.Any(w => RepositoryPath.GetFileName(w) == "dotnet");
 
     // Unless the program is known to be .NET, accept only keys with a .NET section separator.
-    private static bool IsKey(string key, bool isDotnet) =>
+    private static bool IsConfigurationKey(string key, bool isDotnet) =>
         key.Length > 0
         && char.IsAsciiLetter(key[0])
         && key.All(c => char.IsAsciiLetterOrDigit(c) || c is ':' or '_' or '.' or '-')
         && (
             key.Trim(':').Contains(':', StringComparison.Ordinal)
             || key.Contains("__", StringComparison.Ordinal)
-            || (isDotnet && !HostKeys.Contains(key, StringComparer.OrdinalIgnoreCase))
+            || (isDotnet && !DotnetHostKeys.Contains(key, StringComparer.OrdinalIgnoreCase))
         );
 }

@@ -27,7 +27,7 @@ internal sealed record ContainerView
     public required IReadOnlyList<CommandArgument> Arguments { get; init; }
 
     /// <summary>Looks up an environment variable by name and returns null if it is not set.</summary>
-    public required Func<string, Variable?> Variable { get; init; }
+    public required Func<string, EnvVariable?> FindVariable { get; init; }
 
     /// <summary>The configuration files that are visible in the container.</summary>
     public IReadOnlyList<IncludedConfig> Files { get; init; } = [];
@@ -39,26 +39,26 @@ internal sealed record ContainerView
     public IEnumerable<(string Key, string Value, SourcePosition At)> Labels { get; init; } = [];
 
     /// <summary>The image name without registry, path, tag or digest. Empty if only a build is specified.</summary>
-    public string ImageName => Image is null ? "" : Spof.Model.ImageName.Short(Image);
+    public string ImageName => Image is null ? "" : Spof.Model.ImageName.GetShortName(Image);
 
     /// <summary>Returns the value of an environment variable, or null if it is not set or not fully known.</summary>
-    public string? ValueOf(string name) => Variable(name) is { IsKnown: true, Text: var text } ? text : null;
+    public string? GetVariableValue(string name) => FindVariable(name) is { IsKnown: true, Text: var text } ? text : null;
 
     /// <summary>Determines whether two containers run the same image and can therefore belong to one cluster.</summary>
     public bool SharesImageWith(ContainerView other) =>
         Image is not null && other.Image is not null ? ImageName == other.ImageName : Build is not null && Build == other.Build;
 
     /// <summary>Determines whether the command line, including any inline shell script, contains a program or option.</summary>
-    public bool Runs(string word) => Arguments.Any(a => IsOrHolds(a.Text, word));
+    public bool HasCommandWord(string word) => Arguments.Any(a => ContainsCommandWord(a.Text, word));
 
     /// <summary>Determines whether the first word of the command line runs the given program.</summary>
-    public bool Starts(string program) => Arguments is [var first, ..] && IsOrHolds(first.Text, program);
+    public bool StartsWithProgram(string program) => Arguments is [var first, ..] && ContainsCommandWord(first.Text, program);
 
     /// <summary>
     /// Finds <c>--option value</c> or <c>--option=value</c> in the command line, including inline shell scripts.
     /// </summary>
     /// <returns>The value, which is empty if the option has none, or null if the option is absent.</returns>
-    public (string Value, SourcePosition At)? Option(string option)
+    public (string Value, SourcePosition At)? FindOption(string option)
     {
         for (var i = 0; i < Arguments.Count; i++)
         {
@@ -73,7 +73,7 @@ internal sealed record ContainerView
                 return (text[(option.Length + 1)..], at);
             }
 
-            if (text.Contains(' ') && InScript(text, option) is { } value)
+            if (text.Contains(' ') && FindOptionInScript(text, option) is { } value)
             {
                 return (value, at);
             }
@@ -83,9 +83,9 @@ internal sealed record ContainerView
     }
 
     /// <summary>Finds an option by plain text search, because an apostrophe in a script comment would break tokenizing.</summary>
-    private static string? InScript(string script, string option)
+    private static string? FindOptionInScript(string script, string option)
     {
-        const string Around = " \t\r\n\"'()=;";
+        const string WordDelimiters = " \t\r\n\"'()=;";
         for (
             var at = script.IndexOf(option, StringComparison.Ordinal);
             at >= 0;
@@ -93,7 +93,7 @@ internal sealed record ContainerView
         )
         {
             var rest = script.AsSpan(at + option.Length);
-            if ((at == 0 || Around.Contains(script[at - 1])) && (rest.IsEmpty || Around.Contains(rest[0])))
+            if ((at == 0 || WordDelimiters.Contains(script[at - 1])) && (rest.IsEmpty || WordDelimiters.Contains(rest[0])))
             {
                 rest = rest.TrimStart(" \t\"'=");
                 return rest[..(rest.IndexOfAny(" \t\r\n\"');") is >= 0 and var end ? end : rest.Length)].ToString();
@@ -103,10 +103,10 @@ internal sealed record ContainerView
         return null;
     }
 
-    private static bool IsOrHolds(string text, string word) =>
+    private static bool ContainsCommandWord(string text, string word) =>
         text == word
         || text.EndsWith("/" + word, StringComparison.Ordinal)
-        || (text.Contains(' ') && CommandWords.Split(text).Any(w => !w.Contains(' ') && IsOrHolds(w, word)));
+        || (text.Contains(' ') && CommandLineTokenizer.Split(text).Any(w => !w.Contains(' ') && ContainsCommandWord(w, word)));
 }
 
 /// <summary>Represents one argument of a container's command line.</summary>

@@ -7,20 +7,20 @@ namespace Spof.Manifests.Containers;
 internal sealed record Dockerfile(string Path, ImmutableArray<DockerfileStage> Stages, ImmutableArray<Gap> Gaps)
 {
     /// <summary>Returns the named stage, or the last stage if the name is null. Returns null if there is no such stage.</summary>
-    public DockerfileStage? Target(string? name) =>
+    public DockerfileStage? FindTargetStage(string? name) =>
         name is null ? Stages.LastOrDefault() : Stages.FirstOrDefault(s => s.IsNamed(name));
 
     /// <summary>Returns a stage followed by its base stages. A base is always an earlier stage, so there are no cycles.</summary>
-    public IEnumerable<DockerfileStage> Lineage(DockerfileStage stage)
+    public IEnumerable<DockerfileStage> GetStageAndAncestors(DockerfileStage stage)
     {
-        for (var current = stage; current is not null; current = Base(current))
+        for (var current = stage; current is not null; current = FindBaseStage(current))
         {
             yield return current;
         }
     }
 
     /// <summary>Returns a stage and all stages that it transitively derives or copies from, nearest first.</summary>
-    public IEnumerable<DockerfileStage> Contributors(DockerfileStage stage)
+    public IEnumerable<DockerfileStage> GetContributingStages(DockerfileStage stage)
     {
         var seen = new HashSet<int>();
         var queue = new Queue<DockerfileStage>([stage]);
@@ -32,14 +32,14 @@ internal sealed record Dockerfile(string Path, ImmutableArray<DockerfileStage> S
             }
 
             yield return current;
-            if (Base(current) is { } parent)
+            if (FindBaseStage(current) is { } parent)
             {
                 queue.Enqueue(parent);
             }
 
-            foreach (var copy in current.Copies)
+            foreach (var copy in current.CopyInstructions)
             {
-                if (copy.From is { } from && Earlier(current, from) is { } source)
+                if (copy.FromStage is { } from && FindEarlierStage(current, from) is { } source)
                 {
                     queue.Enqueue(source);
                 }
@@ -47,9 +47,9 @@ internal sealed record Dockerfile(string Path, ImmutableArray<DockerfileStage> S
         }
     }
 
-    private DockerfileStage? Base(DockerfileStage stage) => Earlier(stage, stage.BaseImage);
+    private DockerfileStage? FindBaseStage(DockerfileStage stage) => FindEarlierStage(stage, stage.BaseImage);
 
-    private DockerfileStage? Earlier(DockerfileStage stage, string name)
+    private DockerfileStage? FindEarlierStage(DockerfileStage stage, string name)
     {
         for (var i = stage.Index - 1; i >= 0; i--)
         {
@@ -74,13 +74,13 @@ internal sealed record DockerfileStage
     public required string BaseImage { get; init; }
 
     /// <summary>The variables set by ENV instructions, in order.</summary>
-    public ImmutableArray<EnvFiles.Variable> Environment { get; init; } = [];
+    public ImmutableArray<EnvFiles.EnvVariable> Environment { get; init; } = [];
 
-    public ImmutableArray<DockerfileCopy> Copies { get; init; } = [];
+    public ImmutableArray<DockerfileCopy> CopyInstructions { get; init; } = [];
 
-    public ImmutableArray<DockerfileRun> Runs { get; init; } = [];
+    public ImmutableArray<DockerfileRun> RunInstructions { get; init; } = [];
 
-    public ImmutableArray<int> Ports { get; init; } = [];
+    public ImmutableArray<int> ExposedPorts { get; init; } = [];
 
     /// <summary>The ENTRYPOINT of this stage, or null if it is inherited.</summary>
     public DockerfileCommand? EntryPoint { get; init; }
@@ -98,14 +98,14 @@ internal sealed record DockerfileStage
 /// <summary>Represents a COPY or ADD instruction.</summary>
 /// <param name="Sources">The source paths, with variables expanded.</param>
 /// <param name="Destination">The absolute path in the image.</param>
-/// <param name="IsFolder">Whether the destination is written as a folder.</param>
-/// <param name="From">The stage or image to copy from, or null for the build context.</param>
+/// <param name="IsDestinationFolder">Whether the destination is written as a folder.</param>
+/// <param name="FromStage">The stage or image to copy from, or null for the build context.</param>
 /// <param name="At">The location of the instruction.</param>
 internal sealed record DockerfileCopy(
     ImmutableArray<string> Sources,
     string Destination,
-    bool IsFolder,
-    string? From,
+    bool IsDestinationFolder,
+    string? FromStage,
     SourcePosition At
 );
 
@@ -117,6 +117,6 @@ internal sealed record DockerfileRun(ImmutableArray<string> Words, string Workin
 
 /// <summary>Represents an ENTRYPOINT or CMD instruction.</summary>
 /// <param name="Words">The words of the command. The shell form is split as a shell would split it.</param>
-/// <param name="IsShell">Whether the instruction uses the shell form.</param>
+/// <param name="IsShellForm">Whether the instruction uses the shell form.</param>
 /// <param name="At">The location of the instruction.</param>
-internal sealed record DockerfileCommand(ImmutableArray<string> Words, bool IsShell, SourcePosition At);
+internal sealed record DockerfileCommand(ImmutableArray<string> Words, bool IsShellForm, SourcePosition At);

@@ -5,7 +5,7 @@ namespace Spof.Manifests.Containers;
 /// <summary>Parses a Dockerfile into stages, ignoring instructions that do not affect what is run or copied.</summary>
 internal static class DockerfileReader
 {
-    private static readonly string[] PassedOver =
+    private static readonly string[] IgnoredInstructions =
     [
         "LABEL",
         "MAINTAINER",
@@ -25,7 +25,7 @@ internal static class DockerfileReader
     public static Dockerfile Read(
         string path,
         string text,
-        IReadOnlyDictionary<string, Variable>? buildArguments = null,
+        IReadOnlyDictionary<string, EnvVariable>? buildArguments = null,
         int lineOffset = 0
     )
     {
@@ -36,41 +36,44 @@ internal static class DockerfileReader
             return new Dockerfile(path, [], gaps.ToImmutable());
         }
 
-        var reading = new Reading(buildArguments, gaps);
-        foreach (var instruction in DockerfileLines.Split(path, text, lineOffset, gaps))
+        var parser = new DockerfileParser(buildArguments, gaps);
+        foreach (var instruction in DockerfileLexer.SplitInstructions(path, text, lineOffset, gaps))
         {
-            reading.Take(instruction);
+            parser.ApplyInstruction(instruction);
         }
 
-        reading.CloseStage();
-        if (reading.Stages.Count == 0)
+        parser.CloseStage();
+        if (parser.Stages.Count == 0)
         {
             gaps.Add(new Gap(new SourcePosition(path, 1 + lineOffset), "Dockerfile has no FROM", GapKind.Error));
         }
 
-        return new Dockerfile(path, [.. reading.Stages], gaps.ToImmutable());
+        return new Dockerfile(path, [.. parser.Stages], gaps.ToImmutable());
     }
 
-    private sealed class Reading(IReadOnlyDictionary<string, Variable>? buildArguments, ImmutableArray<Gap>.Builder gaps)
+    private sealed class DockerfileParser(
+        IReadOnlyDictionary<string, EnvVariable>? buildArguments,
+        ImmutableArray<Gap>.Builder gaps
+    )
     {
-        private readonly Dictionary<string, Variable> _globalArguments = new(StringComparer.Ordinal);
-        private readonly Dictionary<int, Dictionary<string, Variable>> _environments = [];
-        private Dictionary<string, Variable> _variables = new(StringComparer.Ordinal);
-        private DockerfileStageDraft? _stage;
+        private readonly Dictionary<string, EnvVariable> _globalArguments = new(StringComparer.Ordinal);
+        private readonly Dictionary<int, Dictionary<string, EnvVariable>> _variablesByStageIndex = [];
+        private Dictionary<string, EnvVariable> _variables = new(StringComparer.Ordinal);
+        private DockerfileStageBuilder? _stage;
 
         public List<DockerfileStage> Stages { get; } = [];
 
-        public void Take(DockerfileInstruction instruction)
+        public void ApplyInstruction(DockerfileInstruction instruction)
         {
             if (instruction.Keyword == "FROM")
             {
-                From(instruction);
+                ApplyFrom(instruction);
                 return;
             }
 
             if (instruction.Keyword == "ARG")
             {
-                Argument(instruction);
+                ApplyArg(instruction);
                 return;
             }
 
@@ -83,30 +86,30 @@ internal static class DockerfileReader
             switch (instruction.Keyword)
             {
                 case "ENV":
-                    Environment(instruction, _stage);
+                    ApplyEnv(instruction, _stage);
                     break;
                 case "WORKDIR":
                     _stage.WorkingFolder = ImagePath.Combine(_stage.WorkingFolder, Unquote(Expand(instruction.Arguments).Text));
                     break;
                 case "COPY" or "ADD":
-                    Copy(instruction, _stage);
+                    ApplyCopy(instruction, _stage);
                     break;
                 case "RUN":
-                    Run(instruction, _stage);
+                    ApplyRun(instruction, _stage);
                     break;
                 case "EXPOSE":
-                    Expose(instruction, _stage);
+                    ApplyExpose(instruction, _stage);
                     break;
                 case "ENTRYPOINT":
-                    _stage.EntryPoint = Command(instruction);
+                    _stage.EntryPoint = ParseCommand(instruction);
                     // A new ENTRYPOINT resets the CMD of the base image.
-                    _stage.Command ??= new DockerfileCommand([], IsShell: false, instruction.At);
+                    _stage.Command ??= new DockerfileCommand([], IsShellForm: false, instruction.At);
                     break;
                 case "CMD":
-                    _stage.Command = Command(instruction);
+                    _stage.Command = ParseCommand(instruction);
                     break;
                 default:
-                    if (!PassedOver.Contains(instruction.Keyword))
+                    if (!IgnoredInstructions.Contains(instruction.Keyword))
                     {
                         gaps.Add(
                             new Gap(
@@ -128,15 +131,15 @@ internal static class DockerfileReader
                 return;
             }
 
-            _environments[Stages.Count] = _variables;
+            _variablesByStageIndex[Stages.Count] = _variables;
             Stages.Add(draft.ToStage(Stages.Count));
             _stage = null;
         }
 
-        private void From(DockerfileInstruction instruction)
+        private void ApplyFrom(DockerfileInstruction instruction)
         {
             CloseStage();
-            var words = CommandWords
+            var words = CommandLineTokenizer
                 .Split(instruction.Arguments)
                 .Where(w => !w.StartsWith("--", StringComparison.Ordinal))
                 .ToArray();
@@ -146,16 +149,18 @@ internal static class DockerfileReader
                 return;
             }
 
-            var image = Interpolation.Expand(words[0], n => _globalArguments.GetValueOrDefault(n), DollarEscape.Backslash).Text;
+            var image = VariableInterpolator
+                .Expand(words[0], n => _globalArguments.GetValueOrDefault(n), DollarEscape.Backslash)
+                .Text;
             var name = words.Length >= 3 && words[1].Equals("AS", StringComparison.OrdinalIgnoreCase) ? words[2] : null;
             var parent = Stages.FindLastIndex(s => s.IsNamed(image));
-            _variables = parent < 0 ? new(StringComparer.Ordinal) : new(_environments[parent], StringComparer.Ordinal);
-            _stage = new DockerfileStageDraft(name, image, parent < 0 ? "/" : Stages[parent].WorkingFolder);
+            _variables = parent < 0 ? new(StringComparer.Ordinal) : new(_variablesByStageIndex[parent], StringComparer.Ordinal);
+            _stage = new DockerfileStageBuilder(name, image, parent < 0 ? "/" : Stages[parent].WorkingFolder);
         }
 
-        private void Argument(DockerfileInstruction instruction)
+        private void ApplyArg(DockerfileInstruction instruction)
         {
-            foreach (var word in CommandWords.Split(instruction.Arguments))
+            foreach (var word in CommandLineTokenizer.Split(instruction.Arguments))
             {
                 var equals = word.IndexOf('=');
                 var name = equals < 0 ? word : word[..equals];
@@ -168,7 +173,7 @@ internal static class DockerfileReader
 
                 if (variable is null && value is not null)
                 {
-                    variable = new Variable(name, value.Text, value.UnknownReason, At(instruction, name));
+                    variable = new EnvVariable(name, value.Text, value.UnknownReason, CreateEvidence(instruction, name));
                 }
                 if (variable is not null)
                 {
@@ -177,9 +182,9 @@ internal static class DockerfileReader
             }
         }
 
-        private void Environment(DockerfileInstruction instruction, DockerfileStageDraft stage)
+        private void ApplyEnv(DockerfileInstruction instruction, DockerfileStageBuilder stage)
         {
-            var words = CommandWords.Split(instruction.Arguments);
+            var words = CommandLineTokenizer.Split(instruction.Arguments);
             if (words.Length == 0)
             {
                 return;
@@ -189,7 +194,7 @@ internal static class DockerfileReader
             {
                 // In the legacy form "ENV NAME value", the value is the rest of the line.
                 var rest = instruction.Arguments.AsSpan(words[0].Length).Trim().ToString();
-                Set(words[0], rest);
+                SetVariable(words[0], rest);
                 return;
             }
 
@@ -198,20 +203,20 @@ internal static class DockerfileReader
                 var equals = word.IndexOf('=');
                 if (equals > 0)
                 {
-                    Set(word[..equals], word[(equals + 1)..]);
+                    SetVariable(word[..equals], word[(equals + 1)..]);
                 }
             }
 
-            void Set(string name, string value)
+            void SetVariable(string name, string value)
             {
                 var expanded = Expand(value);
-                var variable = new Variable(name, expanded.Text, expanded.UnknownReason, At(instruction, name));
+                var variable = new EnvVariable(name, expanded.Text, expanded.UnknownReason, CreateEvidence(instruction, name));
                 _variables[name] = variable;
                 stage.Environment.Add(variable);
             }
         }
 
-        private void Copy(DockerfileInstruction instruction, DockerfileStageDraft stage)
+        private void ApplyCopy(DockerfileInstruction instruction, DockerfileStageBuilder stage)
         {
             string? from = null;
             var rest = instruction.Arguments;
@@ -231,14 +236,14 @@ internal static class DockerfileReader
                 rest = rest[space..].TrimStart();
             }
 
-            var words = CommandWords.ExecForm(rest) ?? CommandWords.Split(rest);
+            var words = CommandLineTokenizer.ParseExecForm(rest) ?? CommandLineTokenizer.Split(rest);
             if (words.Length < 2)
             {
                 gaps.Add(new Gap(instruction.At, $"{instruction.Keyword} needs a source and a destination", GapKind.Error));
                 return;
             }
 
-            var written = Expand(words[^1]).Text;
+            var destination = Expand(words[^1]).Text;
             var sources = words[..^1]
                 .Where(w => !w.StartsWith("<<", StringComparison.Ordinal))
                 .Select(w => Expand(w).Text)
@@ -248,49 +253,52 @@ internal static class DockerfileReader
                 return;
             }
 
-            var isFolder = written.EndsWith('/') || written.EndsWith('\\') || written is "." or ".." || sources.Length > 1;
-            stage.Copies.Add(
-                new DockerfileCopy(sources, ImagePath.Combine(stage.WorkingFolder, written), isFolder, from, instruction.At)
+            var isFolder =
+                destination.EndsWith('/') || destination.EndsWith('\\') || destination is "." or ".." || sources.Length > 1;
+            stage.CopyInstructions.Add(
+                new DockerfileCopy(sources, ImagePath.Combine(stage.WorkingFolder, destination), isFolder, from, instruction.At)
             );
         }
 
-        private void Run(DockerfileInstruction instruction, DockerfileStageDraft stage)
+        private void ApplyRun(DockerfileInstruction instruction, DockerfileStageBuilder stage)
         {
             var text =
                 instruction.HereDocuments.Count == 0 ? instruction.Arguments : string.Join('\n', instruction.HereDocuments);
-            var words = CommandWords.ExecForm(text) ?? CommandWords.Split(text);
-            stage.Runs.Add(new DockerfileRun([.. words.Select(w => Expand(w).Text)], stage.WorkingFolder, instruction.At));
+            var words = CommandLineTokenizer.ParseExecForm(text) ?? CommandLineTokenizer.Split(text);
+            stage.RunInstructions.Add(
+                new DockerfileRun([.. words.Select(w => Expand(w).Text)], stage.WorkingFolder, instruction.At)
+            );
         }
 
-        private void Expose(DockerfileInstruction instruction, DockerfileStageDraft stage)
+        private void ApplyExpose(DockerfileInstruction instruction, DockerfileStageBuilder stage)
         {
-            foreach (var word in CommandWords.Split(instruction.Arguments))
+            foreach (var word in CommandLineTokenizer.Split(instruction.Arguments))
             {
                 var number = Expand(word).Text.AsSpan();
                 var slash = number.IndexOf('/');
                 if (int.TryParse(slash < 0 ? number : number[..slash], out var port) && port is > 0 and < 65536)
                 {
-                    stage.Ports.Add(port);
+                    stage.ExposedPorts.Add(port);
                 }
             }
         }
 
         /// <summary>Parses an ENTRYPOINT or CMD. Variables are not expanded in the exec form, because it runs no shell.</summary>
-        private DockerfileCommand Command(DockerfileInstruction instruction) =>
-            CommandWords.ExecForm(instruction.Arguments) is { } words
-                ? new DockerfileCommand(words, IsShell: false, instruction.At)
+        private DockerfileCommand ParseCommand(DockerfileInstruction instruction) =>
+            CommandLineTokenizer.ParseExecForm(instruction.Arguments) is { } words
+                ? new DockerfileCommand(words, IsShellForm: false, instruction.At)
                 : new DockerfileCommand(
-                    [.. CommandWords.Split(instruction.Arguments).Select(w => Expand(w).Text)],
-                    IsShell: true,
+                    [.. CommandLineTokenizer.Split(instruction.Arguments).Select(w => Expand(w).Text)],
+                    IsShellForm: true,
                     instruction.At
                 );
 
-        private InterpolatedText Expand(string text) => Interpolation.Expand(text, Lookup, DollarEscape.Backslash);
+        private InterpolatedText Expand(string text) => VariableInterpolator.Expand(text, FindVariable, DollarEscape.Backslash);
 
-        private Variable? Lookup(string name) =>
+        private EnvVariable? FindVariable(string name) =>
             _stage is null ? _globalArguments.GetValueOrDefault(name) : _variables.GetValueOrDefault(name);
 
-        private static Evidence At(DockerfileInstruction instruction, string name) =>
+        private static Evidence CreateEvidence(DockerfileInstruction instruction, string name) =>
             new(EvidenceLayer.Manifest, instruction.At, $"{instruction.Keyword} {name}");
 
         private static string Unquote(string text) =>

@@ -34,7 +34,7 @@ internal static class ImagePath
     }
 
     /// <summary>Returns a path relative to a folder: empty for the folder itself, or null if the path is outside it.</summary>
-    public static string? Below(string folder, string path)
+    public static string? GetRelativePath(string folder, string path)
     {
         if (path == folder)
         {

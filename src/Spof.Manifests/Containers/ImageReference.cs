@@ -7,10 +7,10 @@ internal static class ImageReference
     /// Removes credentials from a reference such as <c>user:password@registry/app</c>. No runtime accepts this form, but it
     /// occurs in manifests. A digest (<c>app@sha256:…</c>) is preserved.
     /// </summary>
-    public static string WithoutUser(string image)
+    public static string RemoveCredentials(string image)
     {
         var digest = image.IndexOf("@sha256:", StringComparison.Ordinal);
-        var mark = image.AsSpan(0, digest < 0 ? image.Length : digest).LastIndexOf('@');
-        return image[(mark + 1)..];
+        var atSignIndex = image.AsSpan(0, digest < 0 ? image.Length : digest).LastIndexOf('@');
+        return image[(atSignIndex + 1)..];
     }
 }

@@ -5,40 +5,40 @@ namespace Spof.Manifests.Containers;
 /// <param name="UsesDotnet">Whether any stage that contributes to the image runs the dotnet command.</param>
 internal sealed record PublishedProjects(ImmutableArray<string> Files, bool UsesDotnet)
 {
-    private static readonly string[] Verbs = ["publish", "build", "run", "restore"];
-    private static readonly string[] Extensions = [".csproj", ".fsproj", ".vbproj"];
+    private static readonly string[] DotnetVerbsByPriority = ["publish", "build", "run", "restore"];
+    private static readonly string[] ProjectFileExtensions = [".csproj", ".fsproj", ".vbproj"];
 
     /// <summary>
     /// Finds the projects passed to <c>dotnet publish</c>, falling back to <c>build</c>, <c>run</c>, <c>restore</c> and finally
     /// the only copied project file. Image paths are mapped back to the repository through COPY instructions.
     /// </summary>
-    public static PublishedProjects ProjectsOfStage(Dockerfile dockerfile, DockerfileStage stage, string context)
+    public static PublishedProjects FromStage(Dockerfile dockerfile, DockerfileStage stage, string context)
     {
-        var stages = dockerfile.Contributors(stage).ToList();
-        var found = Verbs.ToDictionary(v => v, _ => new SortedSet<string>(StringComparer.Ordinal));
+        var stages = dockerfile.GetContributingStages(stage).ToList();
+        var projectsByVerb = DotnetVerbsByPriority.ToDictionary(v => v, _ => new SortedSet<string>(StringComparer.Ordinal));
         var usesDotnet = false;
         foreach (var contributor in stages)
         {
-            foreach (var run in contributor.Runs)
+            foreach (var run in contributor.RunInstructions)
             {
-                usesDotnet |= Collect(dockerfile, contributor, run, context, found);
+                usesDotnet |= CollectProjects(dockerfile, contributor, run, context, projectsByVerb);
             }
         }
 
-        foreach (var verb in Verbs)
+        foreach (var verb in DotnetVerbsByPriority)
         {
-            if (found[verb].Count > 0)
+            if (projectsByVerb[verb].Count > 0)
             {
-                return new PublishedProjects([.. found[verb]], usesDotnet);
+                return new PublishedProjects([.. projectsByVerb[verb]], usesDotnet);
             }
         }
 
         var copied = stages
-            .SelectMany(s => s.Copies)
-            .Where(c => c.From is null)
+            .SelectMany(s => s.CopyInstructions)
+            .Where(c => c.FromStage is null)
             .SelectMany(c => c.Sources)
-            .Where(IsProject)
-            .Select(s => RootedPath.Resolve(context, s.TrimStart('/')))
+            .Where(IsProjectFile)
+            .Select(s => RepositoryPath.Resolve(context, s.TrimStart('/')))
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .ToList();
@@ -46,12 +46,12 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
     }
 
     /// <summary>Collects the projects that a RUN instruction passes to dotnet, and returns whether it runs dotnet.</summary>
-    private static bool Collect(
+    private static bool CollectProjects(
         Dockerfile dockerfile,
         DockerfileStage stage,
         DockerfileRun run,
         string context,
-        Dictionary<string, SortedSet<string>> found
+        Dictionary<string, SortedSet<string>> projectsByVerb
     )
     {
         var usesDotnet = false;
@@ -70,17 +70,17 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
             }
 
             usesDotnet = true;
-            if (i + 1 >= run.Words.Length || !found.TryGetValue(run.Words[i + 1], out var projects))
+            if (i + 1 >= run.Words.Length || !projectsByVerb.TryGetValue(run.Words[i + 1], out var projects))
             {
                 continue;
             }
 
-            var file = Argument(run.Words, i + 2);
-            if (file is not null && Origin(dockerfile, stage, ImagePath.Combine(folder, file), context) is { } origin)
+            var file = FindProjectArgument(run.Words, i + 2);
+            if (file is not null && FindRepositoryPath(dockerfile, stage, ImagePath.Combine(folder, file), context) is { } origin)
             {
                 projects.Add(origin);
             }
-            else if (file is null && OnlyProjectIn(dockerfile, stage, folder, context) is { } only)
+            else if (file is null && FindSingleProjectInFolder(dockerfile, stage, folder, context) is { } only)
             {
                 projects.Add(only);
             }
@@ -89,11 +89,11 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         return usesDotnet;
     }
 
-    private static string? Argument(ImmutableArray<string> words, int from)
+    private static string? FindProjectArgument(ImmutableArray<string> words, int startIndex)
     {
-        for (var i = from; i < words.Length && !CommandWords.IsSeparator(words[i]); i++)
+        for (var i = startIndex; i < words.Length && !CommandLineTokenizer.IsCommandSeparator(words[i]); i++)
         {
-            if (IsProject(words[i]) || words[i].EndsWith(".cs", StringComparison.OrdinalIgnoreCase))
+            if (IsProjectFile(words[i]) || words[i].EndsWith(".cs", StringComparison.OrdinalIgnoreCase))
             {
                 return words[i];
             }
@@ -103,20 +103,20 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
     }
 
     /// <summary>Returns the repository file that is copied to an image path, or null if none is or the path is unknown.</summary>
-    public static string? Origin(Dockerfile dockerfile, DockerfileStage stage, string imagePath, string context)
+    public static string? FindRepositoryPath(Dockerfile dockerfile, DockerfileStage stage, string imagePath, string context)
     {
         if (imagePath.Contains('$'))
         {
             return null;
         }
 
-        foreach (var ancestor in dockerfile.Lineage(stage))
+        foreach (var ancestor in dockerfile.GetStageAndAncestors(stage))
         {
-            foreach (var copy in ancestor.Copies.Reverse())
+            foreach (var copy in ancestor.CopyInstructions.Reverse())
             {
-                if (copy.From is null && ImageSource(copy, imagePath) is { } source && !source.Contains('$'))
+                if (copy.FromStage is null && FindCopySource(copy, imagePath) is { } source && !source.Contains('$'))
                 {
-                    return RootedPath.Resolve(context, source.TrimStart('/'));
+                    return RepositoryPath.Resolve(context, source.TrimStart('/'));
                 }
             }
         }
@@ -125,7 +125,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
     }
 
     /// <summary>Returns the build context path that a COPY places at an image path, or null if it places nothing there.</summary>
-    private static string? ImageSource(DockerfileCopy copy, string imagePath)
+    private static string? FindCopySource(DockerfileCopy copy, string imagePath)
     {
         foreach (var source in copy.Sources)
         {
@@ -139,13 +139,13 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
                 name.Contains('.') && name is not ("." or "..") && Path.GetExtension(imagePath) == Path.GetExtension(name);
             if (isFile)
             {
-                var target = copy.IsFolder ? ImagePath.Combine(copy.Destination, name) : copy.Destination;
+                var target = copy.IsDestinationFolder ? ImagePath.Combine(copy.Destination, name) : copy.Destination;
                 if (target == imagePath)
                 {
                     return source;
                 }
             }
-            else if (ImagePath.Below(copy.Destination, imagePath) is { Length: > 0 } rest)
+            else if (ImagePath.GetRelativePath(copy.Destination, imagePath) is { Length: > 0 } rest)
             {
                 return source.TrimEnd('/') + "/" + rest;
             }
@@ -154,22 +154,25 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         return null;
     }
 
-    private static string? OnlyProjectIn(Dockerfile dockerfile, DockerfileStage stage, string folder, string context)
+    private static string? FindSingleProjectInFolder(Dockerfile dockerfile, DockerfileStage stage, string folder, string context)
     {
         var inFolder = dockerfile
-            .Lineage(stage)
-            .SelectMany(s => s.Copies)
-            .Where(c => c.From is null)
+            .GetStageAndAncestors(stage)
+            .SelectMany(s => s.CopyInstructions)
+            .Where(c => c.FromStage is null)
             .SelectMany(c =>
-                c.Sources.Where(IsProject)
-                    .Select(s => (Source: s, Folder: c.IsFolder ? c.Destination : ImagePath.Combine(c.Destination, "..")))
+                c.Sources.Where(IsProjectFile)
+                    .Select(s =>
+                        (Source: s, Folder: c.IsDestinationFolder ? c.Destination : ImagePath.Combine(c.Destination, ".."))
+                    )
             )
             .Where(p => p.Folder == folder && !p.Source.Contains('*'))
             .Select(p => p.Source)
             .Distinct(StringComparer.Ordinal)
             .ToList();
-        return inFolder.Count == 1 ? RootedPath.Resolve(context, inFolder[0].TrimStart('/')) : null;
+        return inFolder.Count == 1 ? RepositoryPath.Resolve(context, inFolder[0].TrimStart('/')) : null;
     }
 
-    private static bool IsProject(string word) => Extensions.Any(e => word.EndsWith(e, StringComparison.OrdinalIgnoreCase));
+    private static bool IsProjectFile(string word) =>
+        ProjectFileExtensions.Any(e => word.EndsWith(e, StringComparison.OrdinalIgnoreCase));
 }

@@ -11,27 +11,27 @@ internal static class EnvFileReader
     /// <summary>Parses an env file. Errors are returned in <see cref="EnvFile.Gaps"/>.</summary>
     /// <param name="path">The path relative to the scanned root.</param>
     /// <param name="text">The content of the file.</param>
-    /// <param name="outer">Looks up variables that are defined outside this file, or null if there are none.</param>
+    /// <param name="findOuterVariable">Looks up variables that are defined outside this file, or null if there are none.</param>
     /// <param name="isRaw">Whether to keep values verbatim, including quotes and dollar signs (<c>format: raw</c>).</param>
-    public static EnvFile Read(string path, string text, Func<string, Variable?>? outer = null, bool isRaw = false)
+    public static EnvFile Read(string path, string text, Func<string, EnvVariable?>? findOuterVariable = null, bool isRaw = false)
     {
-        var reading = new Reading(path, text, outer, isRaw);
-        reading.Run();
-        return new EnvFile(path, [.. reading.Variables], [.. reading.Gaps]);
+        var parser = new EnvFileParser(path, text, findOuterVariable, isRaw);
+        parser.Parse();
+        return new EnvFile(path, [.. parser.Variables], [.. parser.Gaps]);
     }
 
-    private sealed class Reading(string path, string text, Func<string, Variable?>? outer, bool isRaw)
+    private sealed class EnvFileParser(string path, string text, Func<string, EnvVariable?>? findOuterVariable, bool isRaw)
     {
-        private readonly Dictionary<string, Variable> _byName = new(StringComparer.Ordinal);
-        private int _at;
+        private readonly Dictionary<string, EnvVariable> _byName = new(StringComparer.Ordinal);
+        private int _position;
         private int _line = 1;
         private int _lineStart;
 
-        public List<Variable> Variables { get; } = [];
+        public List<EnvVariable> Variables { get; } = [];
 
         public List<Gap> Gaps { get; } = [];
 
-        public void Run()
+        public void Parse()
         {
             if (text.Contains('\0'))
             {
@@ -39,74 +39,75 @@ internal static class EnvFileReader
                 return;
             }
 
-            _at = text.StartsWith('\uFEFF') ? 1 : 0;
-            while (_at < text.Length)
+            _position = text.StartsWith('\uFEFF') ? 1 : 0;
+            while (_position < text.Length)
             {
                 SkipBlanks();
-                if (_at < text.Length && text[_at] is not ('\n' or '#'))
+                if (_position < text.Length && text[_position] is not ('\n' or '#'))
                 {
-                    Entry();
+                    ParseEntry();
                 }
 
                 SkipLine();
             }
         }
 
-        private void Entry()
+        private void ParseEntry()
         {
-            if (text.AsSpan(_at).StartsWith("export ", StringComparison.Ordinal))
+            if (text.AsSpan(_position).StartsWith("export ", StringComparison.Ordinal))
             {
-                _at += "export ".Length;
+                _position += "export ".Length;
                 SkipBlanks();
             }
 
-            var start = _at;
-            var position = new SourcePosition(path, _line, _at - _lineStart + 1);
-            while (_at < text.Length && text[_at] is not ('=' or ':' or '\n' or '#'))
+            var start = _position;
+            var position = new SourcePosition(path, _line, _position - _lineStart + 1);
+            while (_position < text.Length && text[_position] is not ('=' or ':' or '\n' or '#'))
             {
-                _at++;
+                _position++;
             }
 
-            var name = text[start.._at].TrimEnd();
-            if (!IsName(name))
+            var name = text[start.._position].TrimEnd();
+            if (!IsValidName(name))
             {
                 Gaps.Add(new Gap(position, "line of the env file is not of the form NAME=value", GapKind.Error));
                 return;
             }
 
             var at = new Evidence(EvidenceLayer.Manifest, position, name);
-            if (_at >= text.Length || text[_at] is '\n' or '#')
+            if (_position >= text.Length || text[_position] is '\n' or '#')
             {
                 AddVariable(
-                    outer?.Invoke(name) ?? new Variable(name, "", $"'{name}' comes from the shell that starts the project", at)
+                    findOuterVariable?.Invoke(name)
+                        ?? new EnvVariable(name, "", $"'{name}' comes from the shell that starts the project", at)
                 );
                 return;
             }
 
-            _at++;
+            _position++;
             SkipBlanks();
-            AddVariable(Value(name, at));
+            AddVariable(ParseValue(name, at));
         }
 
-        private Variable Value(string name, Evidence at)
+        private EnvVariable ParseValue(string name, Evidence at)
         {
-            var quote = !isRaw && _at < text.Length ? text[_at] : '\0';
+            var quote = !isRaw && _position < text.Length ? text[_position] : '\0';
             if (quote is '\'' or '"')
             {
-                if (Quoted(quote) is not { } quoted)
+                if (ReadQuotedValue(quote) is not { } quoted)
                 {
                     Gaps.Add(new Gap(at.At, $"value of '{name}' has an opening quote and no closing one", GapKind.Error));
-                    return new Variable(name, "", "its value in the env file has no closing quote", at);
+                    return new EnvVariable(name, "", "its value in the env file has no closing quote", at);
                 }
 
-                return quote == '\'' ? new Variable(name, quoted, null, at) : Interpolated(name, quoted, at);
+                return quote == '\'' ? new EnvVariable(name, quoted, null, at) : CreateInterpolatedVariable(name, quoted, at);
             }
 
-            var end = text.IndexOf('\n', _at);
-            var value = text[_at..(end < 0 ? text.Length : end)].TrimEnd();
+            var end = text.IndexOf('\n', _position);
+            var value = text[_position..(end < 0 ? text.Length : end)].TrimEnd();
             if (isRaw)
             {
-                return new Variable(name, value, null, at);
+                return new EnvVariable(name, value, null, at);
             }
 
             for (var i = 0; i < value.Length; i++)
@@ -118,32 +119,32 @@ internal static class EnvFileReader
                 }
             }
 
-            return Interpolated(name, value, at);
+            return CreateInterpolatedVariable(name, value, at);
         }
 
-        private Variable Interpolated(string name, string value, Evidence at)
+        private EnvVariable CreateInterpolatedVariable(string name, string value, Evidence at)
         {
-            var expanded = Interpolation.Expand(value, Lookup);
-            return new Variable(name, expanded.Text, expanded.UnknownReason, at);
+            var expanded = VariableInterpolator.Expand(value, FindVariable);
+            return new EnvVariable(name, expanded.Text, expanded.UnknownReason, at);
         }
 
         /// <summary>
         /// Reads a quoted value, which may span lines. Returns null without advancing if the quote is not closed.
         /// </summary>
-        private string? Quoted(char quote)
+        private string? ReadQuotedValue(char quote)
         {
             var value = new StringBuilder();
-            for (var i = _at + 1; i < text.Length; i++)
+            for (var i = _position + 1; i < text.Length; i++)
             {
                 var c = text[i];
                 if (c == quote)
                 {
-                    for (var skipped = _at; skipped < i; skipped++)
+                    for (var skipped = _position; skipped < i; skipped++)
                     {
-                        CountLine(skipped);
+                        TrackLineBreak(skipped);
                     }
 
-                    _at = i + 1;
+                    _position = i + 1;
                     return value.ToString();
                 }
 
@@ -169,15 +170,15 @@ internal static class EnvFileReader
             return null;
         }
 
-        private Variable? Lookup(string name) => outer?.Invoke(name) ?? _byName.GetValueOrDefault(name);
+        private EnvVariable? FindVariable(string name) => findOuterVariable?.Invoke(name) ?? _byName.GetValueOrDefault(name);
 
-        private void AddVariable(Variable variable)
+        private void AddVariable(EnvVariable variable)
         {
             _byName[variable.Name] = variable;
             Variables.Add(variable);
         }
 
-        private static bool IsName(string name)
+        private static bool IsValidName(string name)
         {
             foreach (var c in name)
             {
@@ -192,31 +193,31 @@ internal static class EnvFileReader
 
         private void SkipBlanks()
         {
-            while (_at < text.Length && text[_at] is ' ' or '\t' or '\r')
+            while (_position < text.Length && text[_position] is ' ' or '\t' or '\r')
             {
-                _at++;
+                _position++;
             }
         }
 
         private void SkipLine()
         {
-            var end = text.IndexOf('\n', _at);
+            var end = text.IndexOf('\n', _position);
             if (end < 0)
             {
-                _at = text.Length;
+                _position = text.Length;
                 return;
             }
 
-            CountLine(end);
-            _at = end + 1;
+            TrackLineBreak(end);
+            _position = end + 1;
         }
 
-        private void CountLine(int at)
+        private void TrackLineBreak(int index)
         {
-            if (text[at] == '\n')
+            if (text[index] == '\n')
             {
                 _line++;
-                _lineStart = at + 1;
+                _lineStart = index + 1;
             }
         }
     }

@@ -8,7 +8,7 @@ namespace Spof.Manifests.Expressions;
 /// <param name="start">The position of the text, or null for a template that is built into this tool.</param>
 internal abstract class ExpressionParser(string text, SourcePosition? start)
 {
-    private static readonly (string Sign, int Level)[] Operators =
+    private static readonly (string Sign, int Level)[] BinaryOperators =
     [
         ("??", 0),
         ("||", 1),
@@ -28,7 +28,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         ("%", 6),
     ];
 
-    private (int Index, int Lines, int LineStart) _counted;
+    private (int Index, int Lines, int LineStart) _lineTracker;
 
     /// <summary>The errors of the declarations that could not be parsed.</summary>
     public List<EvaluationException> Errors { get; } = [];
@@ -39,29 +39,33 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
 
     protected int Depth { get; set; }
 
-    protected ReadOnlySpan<char> Rest => Text.AsSpan(Math.Min(Index, Text.Length));
+    protected ReadOnlySpan<char> RemainingText => Text.AsSpan(Math.Min(Index, Text.Length));
 
-    protected char Current => Index < Text.Length ? Text[Index] : '\0';
+    protected char CurrentChar => Index < Text.Length ? Text[Index] : '\0';
 
     /// <summary>Whether the next token is the first on its line, or the end of the text was reached.</summary>
-    protected bool StartsLine => Peek() == '\0' || Text.AsSpan(0, Index).TrimEnd(" \t") is [] or [.., '\n'];
+    protected bool IsAtLineStart => Peek() == '\0' || Text.AsSpan(0, Index).TrimEnd(" \t") is [] or [.., '\n'];
 
     /// <summary>Whether a minus sign or bracket at the current position starts the next item of a list.</summary>
-    protected virtual bool StartsItem => false;
+    protected virtual bool IsAtListItemStart => false;
 
-    protected SourcePosition? Here()
+    protected SourcePosition? GetCurrentPosition()
     {
-        for (var end = Math.Min(Index, Text.Length); _counted.Index < end; _counted.Index++)
+        for (var end = Math.Min(Index, Text.Length); _lineTracker.Index < end; _lineTracker.Index++)
         {
-            _counted = Text[_counted.Index] == '\n' ? (_counted.Index, _counted.Lines + 1, _counted.Index + 1) : _counted;
+            _lineTracker =
+                Text[_lineTracker.Index] == '\n'
+                    ? (_lineTracker.Index, _lineTracker.Lines + 1, _lineTracker.Index + 1)
+                    : _lineTracker;
         }
 
         return start is null
             ? null
-            : new(start.Path, start.Line + _counted.Lines, Math.Max(0, Index - _counted.LineStart) + start.Column);
+            : new(start.Path, start.Line + _lineTracker.Lines, Math.Max(0, Index - _lineTracker.LineStart) + start.Column);
     }
 
-    protected EvaluationException Expected(string what) => new($"{what} is expected here", Here());
+    protected EvaluationException CreateExpectedError(string expected) =>
+        new($"{expected} is expected here", GetCurrentPosition());
 
     /// <summary>Reads all declarations of a file. After an error, resumes at the next line that starts with a letter.</summary>
     protected void ReadDeclarations(Action readOne)
@@ -69,7 +73,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         const int MaxErrors = 20;
         while (Peek() != '\0' && Errors.Count < MaxErrors)
         {
-            var before = (Index, _counted);
+            var before = (Index, _lineTracker);
             try
             {
                 readOne();
@@ -77,11 +81,11 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
             catch (EvaluationException error)
             {
                 Errors.Add(error);
-                (Index, _counted, Depth) = (before.Index, before._counted, 0);
+                (Index, _lineTracker, Depth) = (before.Index, before._lineTracker, 0);
                 do
                 {
                     SkipPast("\n");
-                } while (Current != '\0' && !char.IsLetter(Current));
+                } while (CurrentChar != '\0' && !char.IsLetter(CurrentChar));
             }
         }
     }
@@ -91,47 +95,48 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
     {
         while (true)
         {
-            Index += Rest.Length - Rest.TrimStart().Length;
-            if (Rest is not (['#', ..] or ['/', '/' or '*', ..]))
+            Index += RemainingText.Length - RemainingText.TrimStart().Length;
+            if (RemainingText is not (['#', ..] or ['/', '/' or '*', ..]))
             {
-                return Current;
+                return CurrentChar;
             }
 
-            SkipPast(Rest is ['/', '*', ..] ? "*/" : "\n");
+            SkipPast(RemainingText is ['/', '*', ..] ? "*/" : "\n");
         }
     }
 
     protected void SkipPast(string end) =>
-        Index = Rest.IndexOf(end) is >= 0 and var found ? Index + found + end.Length : Text.Length;
+        Index = RemainingText.IndexOf(end) is >= 0 and var found ? Index + found + end.Length : Text.Length;
 
-    protected bool Sees(string sign) =>
-        Peek() == sign[0]
-        && Rest.StartsWith(sign)
-        && !(char.IsLetter(sign[0]) && Rest.Length > sign.Length && IsInWord(Rest[sign.Length]));
+    protected bool IsNextToken(string token) =>
+        Peek() == token[0]
+        && RemainingText.StartsWith(token)
+        && !(char.IsLetter(token[0]) && RemainingText.Length > token.Length && IsIdentifierChar(RemainingText[token.Length]));
 
-    protected bool Take(string sign) => Sees(sign) && TakeHere(sign);
+    protected bool TryConsume(string token) => IsNextToken(token) && TryConsumeAdjacent(token);
 
     /// <summary>Consumes a token only if it starts at the current position, without skipping whitespace.</summary>
-    protected bool TakeHere(string sign)
+    protected bool TryConsumeAdjacent(string token)
     {
-        var isThere = Rest.StartsWith(sign);
-        Index += isThere ? sign.Length : 0;
-        return isThere;
+        var isMatch = RemainingText.StartsWith(token);
+        Index += isMatch ? token.Length : 0;
+        return isMatch;
     }
 
-    protected void Expect(string sign) => Before(sign, sign);
+    protected void Expect(string token) => ExpectAfter(token, token);
 
     /// <summary>Consumes a required token and returns the value that was parsed before it.</summary>
-    protected T Before<T>(T read, string sign) => Take(sign) ? read : throw Expected($"'{sign}'");
+    protected T ExpectAfter<T>(T parsed, string token) => TryConsume(token) ? parsed : throw CreateExpectedError($"'{token}'");
 
-    protected virtual bool IsInWord(char c) => char.IsLetterOrDigit(c) || c == '_';
+    protected virtual bool IsIdentifierChar(char c) => char.IsLetterOrDigit(c) || c == '_';
 
-    protected string ReadWord() => IsInWord(Peek()) ? ReadWhile(IsInWord) : throw Expected("a name");
+    protected string ReadIdentifier() =>
+        IsIdentifierChar(Peek()) ? ReadWhile(IsIdentifierChar) : throw CreateExpectedError("a name");
 
-    protected string ReadWhile(Func<char, bool> belongs)
+    protected string ReadWhile(Func<char, bool> predicate)
     {
         var from = Index;
-        while (belongs(Current))
+        while (predicate(CurrentChar))
         {
             Index++;
         }
@@ -143,109 +148,116 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
     protected List<T> ReadItems<T>(string end, Func<T> readOne)
     {
         var items = new List<T>();
-        while (!Take(end))
+        while (!TryConsume(end))
         {
             items.Add(readOne());
-            if (!Take(",") && !Sees(end) && !StartsLine)
+            if (!TryConsume(",") && !IsNextToken(end) && !IsAtLineStart)
             {
-                throw Expected($"',' or '{end}'");
+                throw CreateExpectedError($"',' or '{end}'");
             }
         }
 
         return items;
     }
 
-    protected T Nested<T>(Func<T> read)
+    protected T ReadWithDepthLimit<T>(Func<T> read)
     {
-        var result = ++Depth > Budget.MaxDepth ? throw EvaluationException.TooDeep(Here()) : read();
+        var result =
+            ++Depth > EvaluationBudget.MaxDepth
+                ? throw EvaluationException.CreateDepthLimitExceeded(GetCurrentPosition())
+                : read();
         Depth--;
         return result;
     }
 
     protected Expression ReadExpression() =>
-        Nested(() =>
-            ReadOperation(0) is var first && Take("?")
-                ? Typed(new(first, Before(ReadExpression(), ":"), ReadExpression()))
+        ReadWithDepthLimit(() =>
+            ReadBinaryExpression(0) is var first && TryConsume("?")
+                ? ApplyConditionalConversion(new(first, ExpectAfter(ReadExpression(), ":"), ReadExpression()))
                 : first
         );
 
     /// <summary>Applies the language's type conversion rules to a conditional expression.</summary>
-    protected virtual Expression Typed(Conditional choice) => choice;
+    protected virtual Expression ApplyConditionalConversion(ConditionalExpression conditional) => conditional;
 
     /// <summary>Reads an operand other than a number, Boolean or null literal.</summary>
     protected abstract Expression ReadOperand();
 
     /// <summary>Reads the member accesses, indexers and method calls that follow an operand.</summary>
-    protected abstract Expression ReadAccesses(Expression target);
+    protected abstract Expression ReadPostfixOperations(Expression target);
 
-    protected string CodePoint(ReadOnlySpan<char> digits) =>
+    protected string ParseHexCodePoint(ReadOnlySpan<char> digits) =>
         int.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var code) && System.Text.Rune.IsValid(code)
             ? char.ConvertFromUtf32(code)
-            : throw Expected("a code point");
+            : throw CreateExpectedError("a code point");
 
-    private Expression ReadOperation(int least)
+    private Expression ReadBinaryExpression(int minPrecedence)
     {
         var left = ReadUnary();
-        while (NextOperator() is ({ } sign, var level) && level >= least && !(sign == "-" && StartsItem))
+        while (PeekOperator() is ({ } sign, var precedence) && precedence >= minPrecedence && !(sign == "-" && IsAtListItemStart))
         {
             Index += sign.Length;
-            left = new Call(sign, left, ReadOperation(level + 1));
+            left = new CallExpression(sign, left, ReadBinaryExpression(precedence + 1));
         }
 
         return left;
     }
 
-    private (string? Sign, int Level) NextOperator() =>
-        "?|&=!<>+-*/%".Contains(Peek()) ? Array.Find(Operators, o => Rest.StartsWith(o.Sign)) : default;
+    private (string? Sign, int Level) PeekOperator() =>
+        "?|&=!<>+-*/%".Contains(Peek()) ? Array.Find(BinaryOperators, o => RemainingText.StartsWith(o.Sign)) : default;
 
     private Expression ReadUnary()
     {
         if (Peek() is '!' or '-')
         {
-            return Text[Index++] == '!' ? new Call("!", Nested(ReadUnary)) : new Call("-", new Literal(0L), Nested(ReadUnary));
+            return Text[Index++] == '!'
+                ? new CallExpression("!", ReadWithDepthLimit(ReadUnary))
+                : new CallExpression("-", new LiteralExpression(0L), ReadWithDepthLimit(ReadUnary));
         }
 
-        var at = Here();
+        var at = GetCurrentPosition();
         var constant = TryReadConstant();
         if (constant is null)
         {
-            return ReadAccesses(ReadOperand());
+            return ReadPostfixOperations(ReadOperand());
         }
 
-        TakeHere("()"); // In ARM templates, true, false and null are functions.
-        return new Literal(constant with { At = at });
+        TryConsumeAdjacent("()"); // In ARM templates, true, false and null are functions.
+        return new LiteralExpression(constant with { At = at });
     }
 
     private Value? TryReadConstant()
     {
-        if (char.IsAsciiDigit(Current))
+        if (char.IsAsciiDigit(CurrentChar))
         {
             return ReadNumber();
         }
 
-        if (Take("true"))
+        if (TryConsume("true"))
         {
             return true;
         }
 
-        if (Take("false"))
+        if (TryConsume("false"))
         {
             return false;
         }
 
-        return Take("null") ? Value.Null : null;
+        return TryConsume("null") ? Value.Null : null;
     }
 
     private Value ReadNumber()
     {
         var from = Index;
-        while (Rest is [>= '0' and <= '9', ..] or ['.' or 'e' or 'E', >= '0' and <= '9', ..] or ['e' or 'E', '+' or '-', ..])
+        while (
+            RemainingText is [>= '0' and <= '9', ..] or ['.' or 'e' or 'E', >= '0' and <= '9', ..] or ['e' or 'E', '+' or '-', ..]
+        )
         {
-            Index += char.IsAsciiDigit(Current) ? 1 : 2;
+            Index += char.IsAsciiDigit(CurrentChar) ? 1 : 2;
         }
 
         return double.TryParse(Text.AsSpan(from..Index), CultureInfo.InvariantCulture, out var number) && double.IsFinite(number)
-            ? Operands.FromNumber(number)
-            : throw Expected("a number");
+            ? ValueOperations.FromNumber(number)
+            : throw CreateExpectedError("a number");
     }
 }

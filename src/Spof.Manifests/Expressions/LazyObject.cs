@@ -6,14 +6,14 @@ namespace Spof.Manifests.Expressions;
 /// Represents a resource or module whose members are evaluated on first access. A member that fails or depends on itself is
 /// reported as a gap and becomes unknown.
 /// </summary>
-internal sealed class LazyObject(Evaluation evaluation, StringComparer? names = null)
+internal sealed class LazyObject(EvaluationContext evaluation, StringComparer? names = null)
 {
-    private readonly Dictionary<string, Member> _members = new(names);
+    private readonly Dictionary<string, LazyMember> _members = new(names);
 
     /// <summary>Computes the value of a member that is undeclared or null. Null if the object has no such members.</summary>
-    public Func<string, Value>? Otherwise { get; set; }
+    public Func<string, Value>? FallbackResolver { get; set; }
 
-    public IEnumerable<string> Names => _members.Keys;
+    public IEnumerable<string> MemberNames => _members.Keys;
 
     /// <summary>Gets the value of a declared member, or null if the member is not declared.</summary>
     public Value? this[string name]
@@ -26,7 +26,7 @@ internal sealed class LazyObject(Evaluation evaluation, StringComparer? names = 
                 try
                 {
                     member.Compute = null;
-                    member.Value = evaluation.Guard(member.At, compute);
+                    member.Value = evaluation.EvaluateOrUnknown(member.At, compute);
                 }
                 finally
                 {
@@ -38,16 +38,16 @@ internal sealed class LazyObject(Evaluation evaluation, StringComparer? names = 
         }
     }
 
-    public LazyObject Declare(string name, SourcePosition? at, Func<Value> compute)
+    public LazyObject DeclareMember(string name, SourcePosition? at, Func<Value> compute)
     {
         _members[name] = new(at) { Compute = compute };
         return this;
     }
 
     public Value? Find(string name) =>
-        this[name] is var own && own is null or { IsNull: true } && Otherwise is not null ? Otherwise(name) : own;
+        this[name] is var own && own is null or { IsNull: true } && FallbackResolver is not null ? FallbackResolver(name) : own;
 
-    private sealed class Member(SourcePosition? at)
+    private sealed class LazyMember(SourcePosition? at)
     {
         public SourcePosition? At => at;
 

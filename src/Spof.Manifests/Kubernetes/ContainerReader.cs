@@ -8,44 +8,44 @@ namespace Spof.Manifests.Kubernetes;
 /// <param name="View">The view that cluster and proxy detection use.</param>
 /// <param name="NamedPorts">The port numbers by port name.</param>
 /// <param name="HostPorts">The ports that the container exposes on its node, with their locations.</param>
-/// <param name="Missing">The mounted configuration files that are not in the scanned files.</param>
+/// <param name="MissingFiles">The mounted configuration files that are not in the scanned files.</param>
 /// <param name="Unknowns">The values that could not be determined.</param>
-internal sealed record ContainerReading(
+internal sealed record ParsedContainer(
     ContainerDeclaration Declaration,
     ContainerView View,
     IReadOnlyDictionary<string, int?> NamedPorts,
     IReadOnlyList<(int Port, SourcePosition At)> HostPorts,
-    IReadOnlyList<MissingFile> Missing,
-    IReadOnlyList<Unknown> Unknowns
+    IReadOnlyList<MissingFile> MissingFiles,
+    IReadOnlyList<UnknownFact> Unknowns
 );
 
 /// <summary>Reads the containers of a pod.</summary>
-internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues configuration, string environment)
+internal sealed class ContainerReader(KubernetesObjectSet objects, ConfigurationValueLookup configuration, string environment)
 {
-    private readonly MountedFiles _mounted = new(configuration);
+    private readonly MountedFileResolver _mountedFiles = new(configuration);
 
     /// <summary>Reads the containers of a pod, followed by its init containers.</summary>
     /// <param name="workload">The object that creates the pod.</param>
     /// <param name="instances">The number of pods.</param>
     /// <param name="podSpec">The pod spec.</param>
-    public IReadOnlyList<ContainerReading> Read(KubernetesObject workload, Count instances, YamlNode podSpec)
+    public IReadOnlyList<ParsedContainer> Read(KubernetesObject workload, Count instances, YamlNode podSpec)
     {
-        var containers = new List<ContainerReading>();
+        var containers = new List<ParsedContainer>();
         foreach (var container in podSpec["containers"]?.Items ?? [])
         {
-            containers.Add(Container(workload, instances, podSpec, container, isInit: false));
+            containers.Add(ReadContainer(workload, instances, podSpec, container, isInit: false));
         }
 
         // An init container with restartPolicy Always is a sidecar that runs alongside the others (Kubernetes 1.29).
         foreach (var container in podSpec["initContainers"]?.Items ?? [])
         {
-            containers.Add(Container(workload, instances, podSpec, container, container["restartPolicy"]?.Text != "Always"));
+            containers.Add(ReadContainer(workload, instances, podSpec, container, container["restartPolicy"]?.Text != "Always"));
         }
 
         return containers;
     }
 
-    private ContainerReading Container(
+    private ParsedContainer ReadContainer(
         KubernetesObject workload,
         Count instances,
         YamlNode podSpec,
@@ -54,28 +54,28 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
     )
     {
         var ns = workload.Namespace;
-        var variables = new EnvironmentReader(configuration, objects, ns);
+        var variables = new ContainerEnvironmentReader(configuration, objects, ns);
         var (settings, unknowns) = variables.Read(container);
-        var files = _mounted.FilesOfContainer(ns, podSpec, container);
-        var arguments = Arguments(container);
+        var files = _mountedFiles.GetMountedFiles(ns, podSpec, container);
+        var arguments = ReadCommandLine(container);
         var imageNode = container["image"];
-        var image = imageNode?.Text is { } written ? ImageReference.WithoutUser(written) : null;
+        var image = imageNode?.Text is { } written ? ImageReference.RemoveCredentials(written) : null;
         var declaration = new ContainerDeclaration
         {
             Name = container["name"]?.Text ?? "",
             Image = image,
             ImageAt = image is null ? null : new Evidence(EvidenceLayer.Manifest, imageNode!.At, $"image: {image}"),
-            IsInit = isInit,
-            Ports = [.. (container["ports"]?.Items ?? []).Select(p => p["containerPort"]?.Integer).OfType<int>()],
+            IsInitContainer = isInit,
+            Ports = [.. (container["ports"]?.Items ?? []).Select(p => p["containerPort"]?.IntegerValue).OfType<int>()],
             Environment =
             [
-                .. MountedSettings.Read(files, settings, EnvironmentName(variables)),
+                .. MountedSettingsReader.Read(files, settings, GetHostEnvironmentName(variables)),
                 .. settings,
-                .. OnCommandLine(arguments, variables),
+                .. ReadCommandLineSettings(arguments, variables),
             ],
-            Arguments = ShownArguments.ArgumentsToShow([.. arguments.Select(a => a.Text)]),
-            Resources = ResourceReader.ResourcesOfContainer(container),
-            Probes = ProbeReader.ProbesOfContainer(container),
+            Arguments = CommandLineRedactor.RedactArguments([.. arguments.Select(a => a.Text)]),
+            Resources = ContainerResourcesReader.ReadResources(container),
+            Probes = ProbeReader.ReadProbes(container),
         };
         var view = new ContainerView
         {
@@ -84,7 +84,7 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             Instances = instances,
             Image = image,
             Arguments = arguments,
-            Variable = variables.Find,
+            FindVariable = variables.Find,
             // Base64-encoded files are skipped because they have no source lines to report.
             Files =
             [
@@ -98,34 +98,37 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
         {
             if (port["name"]?.Text is { } name)
             {
-                namedPorts[name] = port["containerPort"]?.Integer;
+                namedPorts[name] = port["containerPort"]?.IntegerValue;
             }
         }
 
-        return new ContainerReading(
+        return new ParsedContainer(
             declaration,
             view,
             namedPorts.Count > 0 ? namedPorts : ImmutableDictionary<string, int?>.Empty,
-            HostPorts.PortsOnHost(container),
-            [.. _mounted.MissingOf(ns, podSpec, container)],
+            HostPortReader.ReadHostPorts(container),
+            [.. _mountedFiles.FindMissingFiles(ns, podSpec, container)],
             unknowns
         );
     }
 
-    private static IEnumerable<Setting> OnCommandLine(List<CommandArgument> arguments, EnvironmentReader variables)
+    private static IEnumerable<Setting> ReadCommandLineSettings(
+        List<CommandArgument> arguments,
+        ContainerEnvironmentReader variables
+    )
     {
         var words = arguments.ConvertAll(a => variables.Expand(a.Text));
-        foreach (var (key, value, index) in CommandLineSettings.SettingsInArguments(words.ConvertAll(w => w.Text ?? "")))
+        foreach (var (key, value, index) in CommandLineSettings.ParseSettings(words.ConvertAll(w => w.Text ?? "")))
         {
             var at = new Evidence(EvidenceLayer.Manifest, arguments[index].At, $"argument {key}");
             yield return SettingFactory.Create(key, value, [at], words.Exists(w => w.IsSecret));
         }
     }
 
-    private string EnvironmentName(EnvironmentReader variables) =>
-        variables.PlainValue("ASPNETCORE_ENVIRONMENT") ?? variables.PlainValue("DOTNET_ENVIRONMENT") ?? environment;
+    private string GetHostEnvironmentName(ContainerEnvironmentReader variables) =>
+        variables.GetNonSecretValue("ASPNETCORE_ENVIRONMENT") ?? variables.GetNonSecretValue("DOTNET_ENVIRONMENT") ?? environment;
 
-    private static List<CommandArgument> Arguments(YamlNode container) =>
+    private static List<CommandArgument> ReadCommandLine(YamlNode container) =>
         [
             .. new[] { container["command"], container["args"] }
                 .SelectMany(list => list?.Items ?? [])

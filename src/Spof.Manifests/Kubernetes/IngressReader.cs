@@ -4,7 +4,7 @@ using Spof.Text;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Reads Ingress objects of any API version and creates one route per host and path.</summary>
-internal sealed class IngressReader(ObjectSet objects, IngressControllers controllers)
+internal sealed class IngressReader(KubernetesObjectSet objects, IngressControllerResolver controllers)
 {
     public List<RouteDeclaration> Routes { get; } = [];
 
@@ -12,17 +12,17 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
 
     public List<Gap> Gaps { get; } = [];
 
-    public List<Unknown> Unknowns { get; } = [];
+    public List<UnknownFact> Unknowns { get; } = [];
 
     public void Read()
     {
-        objects.ReadEach(objects.OfKind("Ingress"), ingress =>
+        objects.ReadEach(objects.GetByKind("Ingress"), ingress =>
         {
-            if (CanaryMark(ingress) is { } mark)
+            if (FindCanaryAnnotation(ingress) is { } mark)
             {
                 const string Reason =
                     "it is a canary that receives a share of another Ingress's requests, which this version does not analyze";
-                Unknowns.Add(new Unknown($"routes of {ingress.Id}", Reason, mark));
+                Unknowns.Add(new UnknownFact($"routes of {ingress.Id}", Reason, mark));
             }
             else
             {
@@ -31,13 +31,13 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         });
     }
 
-    private static SourcePosition? CanaryMark(KubernetesObject ingress)
+    private static SourcePosition? FindCanaryAnnotation(KubernetesObject ingress)
     {
         foreach (var annotation in ingress.Node.Find("metadata", "annotations")?.Entries ?? [])
         {
             if (annotation is { Key: "nginx.ingress.kubernetes.io/canary", Value.Text: "true" })
             {
-                return annotation.KeyAt;
+                return annotation.KeyPosition;
             }
         }
 
@@ -46,27 +46,27 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
 
     private void Read(KubernetesObject ingress)
     {
-        var found = new List<RouteDeclaration>();
+        var routes = new List<RouteDeclaration>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
-        var written = new HashSet<(string?, string?)>();
-        var via = controllers.ControllerOfIngress(ingress);
-        var client = IngressLimits.LimitsOfIngress(ingress);
-        var sent = RewrittenPath.Start(ingress.Annotation("nginx.ingress.kubernetes.io/rewrite-target"));
+        var seenHostsAndPaths = new HashSet<(string?, string?)>();
+        var controllerId = controllers.FindControllerId(ingress);
+        var client = NginxIngressAnnotations.ReadResilience(ingress);
+        var rewrittenPath = RewrittenPath.GetConstantPrefix(ingress.GetAnnotation("nginx.ingress.kubernetes.io/rewrite-target"));
         var rules = ingress.Spec?["rules"]?.Items ?? [];
-        var hosts = rules.Select(r => r["host"]?.Text).Distinct(StringComparer.Ordinal).Count();
+        var hostCount = rules.Select(r => r["host"]?.Text).Distinct(StringComparer.Ordinal).Count();
         foreach (var rule in rules)
         {
             var host = rule["host"]?.Text;
             foreach (var path in rule.Find("http", "paths")?.Items ?? [])
             {
                 var original = path["path"]?.Text ?? "/";
-                var text = Redaction.Path(original);
-                if (Backend(ingress, path["backend"]) is not { } backend)
+                var text = Redaction.RedactPath(original);
+                if (ReadBackend(ingress, path["backend"]) is not { } backend)
                 {
                     continue;
                 }
 
-                if (!written.Add((hosts > 1 ? host : null, original)))
+                if (!seenHostsAndPaths.Add((hostCount > 1 ? host : null, original)))
                 {
                     Gaps.Add(
                         new Gap(
@@ -78,38 +78,52 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
                 }
                 else
                 {
-                    Add((hosts > 1 ? host : "") + text, host, text, backend, path.At, $"Ingress {ingress.Name}, path: {text}");
+                    AddRoute(
+                        (hostCount > 1 ? host : "") + text,
+                        host,
+                        text,
+                        backend,
+                        path.At,
+                        $"Ingress {ingress.Name}, path: {text}"
+                    );
                 }
             }
         }
 
         // The default backend handles requests that match no rule, so it is an additional route.
         var fallback = ingress.Spec?["defaultBackend"] ?? ingress.Spec?["backend"];
-        if (fallback is not null && Backend(ingress, fallback) is { } rest)
+        if (fallback is not null && ReadBackend(ingress, fallback) is { } defaultBackend)
         {
-            Add(found.Count == 0 ? "/" : "*", null, null, rest, fallback.At, $"Ingress {ingress.Name}, default backend");
+            AddRoute(
+                routes.Count == 0 ? "/" : "*",
+                null,
+                null,
+                defaultBackend,
+                fallback.At,
+                $"Ingress {ingress.Name}, default backend"
+            );
         }
 
-        Routes.AddRange(found);
-        foreach (var route in found)
+        Routes.AddRange(routes);
+        foreach (var route in routes)
         {
-            var id = found.Count == 1 ? ingress.Id : route.Id;
+            var id = routes.Count == 1 ? ingress.Id : route.Id;
             Exposures.Add(new ExposureDeclaration(id, ExposureKind.Ingress, route.Id, null, route.At));
         }
 
-        void Add(string location, string? host, string? path, BackendDeclaration backend, SourcePosition at, string text)
+        void AddRoute(string location, string? host, string? path, BackendDeclaration backend, SourcePosition at, string text)
         {
-            found.Add(
+            routes.Add(
                 new RouteDeclaration
                 {
-                    Id = UniqueId(ids, $"{ingress.Id}#{location}"),
-                    ViaWorkloadId = via,
-                    IngressClass = controllers.ClassOf(ingress) ?? "",
+                    Id = ReserveUniqueId(ids, $"{ingress.Id}#{location}"),
+                    ProxyWorkloadId = controllerId,
+                    IngressClass = controllers.GetIngressClass(ingress) ?? "",
                     Host = host,
                     Path = path,
-                    SentPath = sent,
+                    RewrittenPathPrefix = rewrittenPath,
                     Backends = [backend],
-                    Client = client,
+                    BackendResilience = client,
                     IsPublic = true,
                     At = new Evidence(EvidenceLayer.Manifest, at, text),
                 }
@@ -120,7 +134,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
     /// <summary>
     /// Reserves a route ID, adding a number if it is taken, as happens when paths differ only in redacted parts.
     /// </summary>
-    internal static string UniqueId(HashSet<string> taken, string id)
+    internal static string ReserveUniqueId(HashSet<string> taken, string id)
     {
         var number = 1;
         var unique = id;
@@ -133,7 +147,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
     }
 
     // networking.k8s.io/v1 uses service.name and service.port. Earlier versions use serviceName and servicePort.
-    private BackendDeclaration? Backend(KubernetesObject ingress, YamlNode? backend)
+    private BackendDeclaration? ReadBackend(KubernetesObject ingress, YamlNode? backend)
     {
         var service = backend?.Find("service", "name") ?? backend?["serviceName"];
         if (service?.Text is not { } name)
@@ -150,17 +164,23 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         var port = backend!.Find("service", "port", "number")
             ?? backend.Find("service", "port", "name")
             ?? backend["servicePort"];
-        return BackendOf(objects, name, ingress.Namespace, port, service.At);
+        return CreateServiceBackend(objects, name, ingress.Namespace, port, service.At);
     }
 
     /// <summary>Creates a backend for a Service, resolving a named port to its number.</summary>
-    internal static BackendDeclaration BackendOf(ObjectSet objects, string service, string ns, YamlNode? port, SourcePosition at)
+    internal static BackendDeclaration CreateServiceBackend(
+        KubernetesObjectSet objects,
+        string service,
+        string ns,
+        YamlNode? port,
+        SourcePosition at
+    )
     {
-        var number = port?.Integer
+        var number = port?.IntegerValue
             ?? objects
                 .Find("Service", ns, service)
                 ?.Spec?["ports"]?.Items.FirstOrDefault(p => p["name"]?.Text is { } name && name == port?.Text)
-                ?["port"]?.Integer;
+                ?["port"]?.IntegerValue;
         var evidence = new Evidence(EvidenceLayer.Manifest, at, $"backend Service {service}");
         return new BackendDeclaration(new EndpointAddress(service.ToLowerInvariant(), number), ns, IsBackup: false, evidence);
     }

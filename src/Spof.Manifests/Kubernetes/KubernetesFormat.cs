@@ -17,51 +17,58 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     public string Name => "kubernetes";
 
     public bool IsCandidate(string path) =>
-        (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !KustomizeBuild.IsKustomization(path);
+        (ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path)) && !KustomizeBuilder.IsKustomization(path);
 
-    public bool Claims(ManifestFile file) =>
+    public bool CanRead(ManifestFile file) =>
         file.Text.Contains("apiVersion", StringComparison.Ordinal)
         && file.Text.Contains("kind", StringComparison.Ordinal)
         && !TemplateMarkup.IsUnrendered(file)
         && (
-            file.Yaml.Documents.Any(d => KindCatalog.IsHeader(d["apiVersion"]?.Text, d["kind"]?.Text))
-            || BrokenObjects.IsBroken(file)
+            file.Yaml.Documents.Any(d => KubernetesKindCatalog.IsValidObjectHeader(d["apiVersion"]?.Text, d["kind"]?.Text))
+            || MalformedManifestDetector.IsMalformedManifest(file)
         );
 
-    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)
+    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
     {
-        var search = new DeploymentSearch(reading);
-        var rendered = search.Find(claimed).ToLookup(d => d.Choice == Choice.User ? "" : SideOf(d.Root.At.Path, reading));
-        var plain = claimed.Where(f => !search.Used.Contains(f.Path)).ToLookup(f => IsLeftOver(f, reading.Files));
+        var search = new DeploymentFinder(reading);
+        var rendered = search
+            .FindAndRenderAll(claimed)
+            .ToLookup(d => d.Origin == DeploymentOrigin.User ? "" : GetTestOrExampleFolder(d.Root.At.Path, reading));
+        var plainFilesByIsUnused = claimed
+            .Where(f => !search.UsedPaths.Contains(f.Path))
+            .ToLookup(f => IsInKustomizeFolder(f, reading.Files));
         reading.AddGaps(
-            plain[true].Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay includes it", GapKind.Note))
+            plainFilesByIsUnused[true]
+                .Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay includes it", GapKind.Note))
         );
-        var environments = new EnvironmentFolders([.. plain[false]], reading.Environment);
-        var byEnvironment = plain[false].ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);
-        var files = byEnvironment[null].ToLookup(f => SideOf(f.Path, reading), StringComparer.Ordinal);
-        string[] sides = [.. files.Select(f => f.Key).Union(rendered.Select(r => r.Key))];
-        foreach (var side in sides)
+        var environments = new EnvironmentFileFilter([.. plainFilesByIsUnused[false]], reading.Environment);
+        var byEnvironment = plainFilesByIsUnused[false]
+            .ToLookup(f => environments.FindExcludedEnvironment(f.Path), StringComparer.Ordinal);
+        var files = byEnvironment[null].ToLookup(f => GetTestOrExampleFolder(f.Path, reading), StringComparer.Ordinal);
+        string[] sideFolders = [.. files.Select(f => f.Key).Union(rendered.Select(r => r.Key))];
+        foreach (var sideFolder in sideFolders)
         {
-            var systemOf = SiblingSystems.Among(files[side]);
+            var getSystemName = SiblingSystems.CreateFolderResolver(files[sideFolder]);
             var (ownFiles, ownRendered) = (
-                files[side].ToLookup(f => systemOf(f.Path)),
-                rendered[side].ToLookup(d => systemOf(d.Folder + "/"))
+                files[sideFolder].ToLookup(f => getSystemName(f.Path)),
+                rendered[sideFolder].ToLookup(d => getSystemName(d.Folder + "/"))
             );
             foreach (
                 var system in ownFiles.Select(f => f.Key).Union(ownRendered.Select(r => r.Key)).OrderBy(name => name.Length > 0)
             )
             {
-                var name = system.Length == 0 && sides.Length > 1 ? side : system;
-                var variants = new Variants(
+                var name = system.Length == 0 && sideFolders.Length > 1 ? sideFolder : system;
+                var variants = new VariantSelection(
                     name,
                     ownFiles[system],
                     [.. ownRendered[system]],
                     reading.Environment,
                     reading.Models.Operators
                 );
-                foreach (var content in variants.Others.Prepend(new(name, variants.Files, variants.Judged)))
+                foreach (var content in variants.OtherClusters.Prepend(new(name, variants.Files, variants.SelectedDeployments)))
                 {
-                    var isVariant = side.Length > 0 && Repeats(content, side, rendered[""], reading.Models.Operators);
+                    var isVariant =
+                        sideFolder.Length > 0 && IsVariantOfProduct(content, sideFolder, rendered[""], reading.Models.Operators);
                     ReadTarget(isVariant ? content with { IsVariant = true } : content, reading);
                 }
             }
@@ -71,11 +78,11 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     }
 
     /// <summary>Reads one target per environment that was not requested, even if its files are in several folders.</summary>
-    private void ReadOtherEnvironments(ILookup<string?, ManifestFile> filesByEnvironmentFolder, ManifestReading reading)
+    private void ReadOtherEnvironments(ILookup<string?, ManifestFile> filesByEnvironmentFolder, ManifestScanContext reading)
     {
         var environments = filesByEnvironmentFolder
             .Where(e => e.Key is not null)
-            .GroupBy(e => RootedPath.FileName(e.Key!), StringComparer.Ordinal);
+            .GroupBy(e => RepositoryPath.GetFileName(e.Key!), StringComparer.Ordinal);
         foreach (var environment in environments)
         {
             var folder = environment.Count() == 1 ? environment.First().Key! : environment.Key;
@@ -87,33 +94,35 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     /// Determines whether an example or test is a variant of the product: it is inside one of the product's charts, or it runs
     /// the same workloads as one of the product's charts or overlays.
     /// </summary>
-    private static bool Repeats(
+    private static bool IsVariantOfProduct(
         ClusterContent content,
-        string side,
+        string sideFolder,
         IEnumerable<RenderedDeployment> product,
         OperatorCatalog operators
     ) =>
-        new WorkloadSet(content.Objects, operators) is var own
+        new WorkloadSet(content.Objects, operators) is var workloads
         && product.Any(d =>
-            d.Workloads.Resemble(own)
-            || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RootedPath.Folder(side))
+            d.Workloads.SharesNameOrImageWith(workloads)
+            || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RepositoryPath.GetFolder(sideFolder))
         );
 
     /// <summary>Determines whether a file is beside or below a kustomization. One at the root covers only the root.</summary>
-    private static bool IsLeftOver(ManifestFile file, FileSet tree) =>
-        RootedPath
-            .FoldersAround(file.Path)
-            .Any(folder => (folder.Length > 0 || file.Folder.Length == 0) && KustomizeBuild.FileIn(folder, tree) is not null);
+    private static bool IsInKustomizeFolder(ManifestFile file, ScannedFiles tree) =>
+        RepositoryPath
+            .GetAncestorFolders(file.Path)
+            .Any(folder =>
+                (folder.Length > 0 || file.Folder.Length == 0) && KustomizeBuilder.FindKustomizationFile(folder, tree) is not null
+            );
 
     /// <summary>Returns the test or example folder that contains a path, or an empty string for a product file.</summary>
-    private static string SideOf(string path, ManifestReading reading) =>
-        SideFolders.PurposeOf(path) is Purpose.Example or Purpose.Test
-        && SideFolders.FolderOf(path) is var folder
+    private static string GetTestOrExampleFolder(string path, ManifestScanContext reading) =>
+        NonProductFolders.GetPurpose(path) is FolderPurpose.Example or FolderPurpose.Test
+        && NonProductFolders.GetOutermostFolder(path) is var folder
         && !folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase)
             ? folder
             : "";
 
-    private void ReadTarget(ClusterContent content, ManifestReading reading)
+    private void ReadTarget(ClusterContent content, ManifestScanContext reading)
     {
         List<Gap> gaps =
         [
@@ -125,10 +134,10 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .Rendered.Select(d => d.At)
             .Concat(content.Files.Select(f => f.Start))
             .FirstOrDefault(new SourcePosition(".", 1));
-        reading.Isolate(start, "reading a Kubernetes target", () => target = Declare(content, reading, gaps));
+        reading.RunIsolated(start, "reading a Kubernetes target", () => target = CreateTarget(content, reading, gaps));
         if (!content.IsVariant)
         {
-            reading.AddGaps(content.OtherEnvironment is null ? gaps : gaps.Select(g => g with { Scale = null }));
+            reading.AddGaps(content.OtherEnvironment is null ? gaps : gaps.Select(g => g with { ProvidedScale = null }));
         }
         if (target is not (null or { Workloads: [], Names: [], Routes: [] }))
         {
@@ -136,36 +145,39 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         }
     }
 
-    private TargetDeclaration Declare(ClusterContent content, ManifestReading reading, List<Gap> gaps)
+    private TargetDeclaration CreateTarget(ClusterContent content, ManifestScanContext reading, List<Gap> gaps)
     {
-        var (objects, objectGaps) = ObjectReader.Read(content.Objects, reading);
-        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValues(objects), reading).Read();
+        var (objects, objectGaps) = KubernetesObjectReader.Read(content.Objects, reading);
+        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValueLookup(objects), reading).Read();
         var pods = new PodIndex(workloads);
         var services = new ServiceReader(objects, pods);
         services.Read();
         var operatorReader = new OperatorReader(objects);
         var operators = operatorReader.Read();
-        var names = WithoutDoubles(services.Names, operators.SelectMany(o => o.Names));
-        var clusters = ClusterDetection.Find(
+        var names = MergeNames(services.Names, operators.SelectMany(o => o.Names));
+        var clusters = ClusterDetector.FindMemberships(
             [
                 .. workloads
                     .Where(w => w.Declaration.Role == WorkloadRole.Service)
                     .SelectMany(w => w.Containers)
-                    .Where(c => !c.Declaration.IsInit)
+                    .Where(c => !c.Declaration.IsInitContainer)
                     .Select(c => c.View),
             ],
-            new HostNames(names)
+            new WorkloadHostResolver(names)
         );
-        var controllers = new IngressControllers(objects, workloads);
+        var controllers = new IngressControllerResolver(objects, workloads);
         var ingresses = new IngressReader(objects, controllers);
         ingresses.Read();
-        var gateways = new GatewayReader(objects);
+        var gateways = new GatewayApiReader(objects);
         gateways.Read();
-        var mesh = new MeshReader(objects, pods);
+        var mesh = new ServiceMeshReader(objects, pods);
         mesh.Read();
         var policies = new NetworkPolicyReader(objects, pods);
         policies.Read();
-        var mounted = new MountedProxies(new ContainerProxies(proxies, reading.AddInput), new ProjectGateways(proxies, reading));
+        var mounted = new PodProxyRouteReader(
+            new ContainerProxyReader(proxies, reading.AddInput),
+            new YarpGatewayFinder(proxies, reading)
+        );
         mounted.Read(workloads);
         gaps.AddRange([
             .. objectGaps,
@@ -179,8 +191,8 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         ]);
 
         var declared = workloads
-            .Select(pods.WithAvoided)
-            .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w)
+            .Select(pods.ResolveAntiAffinity)
+            .Select(w => clusters.GetValueOrDefault(w.Id)?.ApplyTo(w) ?? w)
             .Concat(operators.Select(o => o.Workload))
             .OrderBy(w => w.Id, StringComparer.Ordinal)
             .ToImmutableArray();
@@ -195,7 +207,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .Exposures.Concat(ingresses.Exposures)
             .Concat(gateways.Exposures)
             .Concat(mesh.Exposures)
-            .Concat(HostPorts.Exposures(workloads));
+            .Concat(HostPortReader.GetExposures(workloads));
         return new TargetDeclaration
         {
             Id = content.Id,
@@ -204,17 +216,17 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             OtherEnvironment = content.OtherEnvironment,
             IsVariant = content.IsVariant,
             Variant = content
-                .Rendered.Where(d => d is { Workloads.Count: > 0, Choice: not Choice.User })
+                .Rendered.Where(d => d is { Workloads.Count: > 0, Origin: not DeploymentOrigin.User })
                 .Select(d => d.Variant)
                 .FirstOrDefault(v => v is not null),
             RenderedFrom = [.. content.Rendered.Select(d => d.Root.At.Path).Distinct()],
             Workloads = declared,
-            Names = [.. names, .. mesh.Names.DistinctBy(n => n.Id)],
+            Names = [.. names, .. mesh.SubsetNames.DistinctBy(n => n.Id)],
             Routes = routes,
-            IngressClasses = [.. controllers.Served],
-            OwnAnswers = [.. mounted.OwnAnswers],
+            IngressClasses = [.. controllers.ServedClasses],
+            DirectResponses = [.. mounted.OwnAnswers],
             Exposures = [.. exposures.OrderBy(e => e.Id, StringComparer.Ordinal)],
-            Traffic = [.. policies.Traffic],
+            AllowedTraffic = [.. policies.Traffic],
             Unknowns =
             [
                 .. services.Unknowns,
@@ -225,18 +237,18 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         };
     }
 
-    private static IEnumerable<Unknown> FindMissingKeys(WorkloadDeclaration workload) =>
+    private static IEnumerable<UnknownFact> FindMissingKeys(WorkloadDeclaration workload) =>
         from required in workload.RequiredObjects
         where required.MissingKey is not null
-        select new Unknown(
+        select new UnknownFact(
             $"whether '{workload.Name}' can start",
             $"{required.Name} has no key '{required.MissingKey}'",
             required.At
         );
 
     // A Service declared in a manifest takes precedence over the same Service generated by an operator.
-    private static ImmutableArray<NameDeclaration> WithoutDoubles(
-        IEnumerable<NameDeclaration> declared,
-        IEnumerable<NameDeclaration> made
-    ) => [.. declared.Concat(made).DistinctBy(n => n.Id).OrderBy(n => n.Id, StringComparer.Ordinal)];
+    private static ImmutableArray<HostNameDeclaration> MergeNames(
+        IEnumerable<HostNameDeclaration> declared,
+        IEnumerable<HostNameDeclaration> generated
+    ) => [.. declared.Concat(generated).DistinctBy(n => n.Id).OrderBy(n => n.Id, StringComparer.Ordinal)];
 }

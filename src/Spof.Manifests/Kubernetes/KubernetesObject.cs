@@ -31,8 +31,8 @@ internal sealed class KubernetesObject(string group, string kind, string ns, str
 
     public void AddVariant(KubernetesObject other) => (_variants ??= []).Add(other);
 
-    public Evidence ToEvidence(Certainty how = Certainty.Declared) =>
-        _evidence?.How == how ? _evidence : _evidence = new(EvidenceLayer.Manifest, At, $"{Kind} {Name}", how);
+    public Evidence ToEvidence(EvidenceCertainty certainty = EvidenceCertainty.Declared) =>
+        _evidence?.How == certainty ? _evidence : _evidence = new(EvidenceLayer.Manifest, At, $"{Kind} {Name}", certainty);
 
-    public string? Annotation(string key) => Node["metadata"]?["annotations"]?[key]?.Text;
+    public string? GetAnnotation(string key) => Node["metadata"]?["annotations"]?[key]?.Text;
 }

@@ -8,23 +8,23 @@ internal static class LabelSelector
 
     /// <summary>Determines whether the labels that a lookup function provides satisfy a selector.</summary>
     /// <param name="selector">The selector.</param>
-    /// <param name="valueOf">Returns the value of a label, or null if it is not set.</param>
-    public static bool Matches(YamlNode? selector, Func<string, string?> valueOf)
+    /// <param name="getLabelValue">Returns the value of a label, or null if it is not set.</param>
+    public static bool Matches(YamlNode? selector, Func<string, string?> getLabelValue)
     {
         if (selector is not YamlMapping)
         {
             return false;
         }
 
-        foreach (var wanted in selector["matchLabels"]?.Entries ?? [])
+        foreach (var requirement in selector["matchLabels"]?.Entries ?? [])
         {
-            if (!string.Equals(valueOf(wanted.Key), wanted.Value.Text, StringComparison.Ordinal))
+            if (!string.Equals(getLabelValue(requirement.Key), requirement.Value.Text, StringComparison.Ordinal))
             {
                 return false;
             }
         }
 
-        return (selector["matchExpressions"]?.Items ?? []).All(expression => MatchesExpression(expression, valueOf));
+        return (selector["matchExpressions"]?.Items ?? []).All(expression => MatchesExpression(expression, getLabelValue));
     }
 
     /// <summary>Determines whether a selector has no requirements and therefore matches everything.</summary>
@@ -32,7 +32,7 @@ internal static class LabelSelector
         selector?["matchLabels"]?.Entries is not { Count: > 0 } && selector?["matchExpressions"]?.Items is not { Count: > 0 };
 
     /// <summary>Determines whether a selector requires some label to be present, as opposed to only excluding labels.</summary>
-    public static bool AsksForLabel(YamlNode? selector) =>
+    public static bool RequiresLabel(YamlNode? selector) =>
         selector?["matchLabels"]?.Entries is { Count: > 0 }
         || (selector?["matchExpressions"]?.Items ?? []).Any(e => e["operator"]?.Text is "In" or "Exists");
 
@@ -41,9 +41,9 @@ internal static class LabelSelector
         selector.Count > 0
         && selector.All(pair => string.Equals(labels?[pair.Key]?.Text, pair.Value.Text, StringComparison.Ordinal));
 
-    private static bool MatchesExpression(YamlNode expression, Func<string, string?> valueOf)
+    private static bool MatchesExpression(YamlNode expression, Func<string, string?> getLabelValue)
     {
-        var value = expression["key"]?.Text is { } key ? valueOf(key) : null;
+        var value = expression["key"]?.Text is { } key ? getLabelValue(key) : null;
         var values = expression["values"]?.Items ?? [];
         return expression["operator"]?.Text switch
         {

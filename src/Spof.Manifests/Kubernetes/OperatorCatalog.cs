@@ -7,7 +7,7 @@ internal sealed record OperatorResource
 
     public required string Kind { get; init; }
 
-    public required ImmutableArray<OperatorPart> Parts { get; init; }
+    public required ImmutableArray<OperatorComponent> Components { get; init; }
 
     /// <summary>The pod label that holds the resource name, used to resolve hand-written Services. Null if unknown.</summary>
     public string? NameLabel { get; init; }
@@ -41,21 +41,21 @@ internal enum AntiAffinityStyle
 }
 
 /// <summary>Describes one group of instances that an operator creates, such as the data nodes or the sentinels.</summary>
-internal sealed record OperatorPart
+internal sealed record OperatorComponent
 {
     /// <summary>The suffix of the logical ID: empty for the store, or for example <c>#sentinel</c> for a coordinator.</summary>
-    public string Suffix { get; init; } = "";
+    public string IdSuffix { get; init; } = "";
 
     public required string Technology { get; init; }
 
-    public required ComponentKind Component { get; init; }
+    public required ComponentKind Kind { get; init; }
 
     /// <summary>The path of the instance count under <c>spec</c>. A <c>[]</c> segment sums over the items of a list.</summary>
-    public required string CountPath { get; init; }
+    public required string InstanceCountPath { get; init; }
 
-    public required int DefaultCount { get; init; }
+    public required int DefaultInstanceCount { get; init; }
 
-    /// <summary>Whether the component exists only if the resource has a value at <see cref="CountPath"/>.</summary>
+    /// <summary>Whether the component exists only if the resource has a value at <see cref="InstanceCountPath"/>.</summary>
     public bool IsOptional { get; init; }
 
     public required ReplicationStyle Style { get; init; }
@@ -63,7 +63,7 @@ internal sealed record OperatorPart
     public Failover Failover { get; init; } = Failover.Automatic;
 
     /// <summary>The Service names that the operator creates, in which <c>{0}</c> is the resource name.</summary>
-    public ImmutableArray<(string Pattern, Access Serves)> Names { get; init; } = [];
+    public ImmutableArray<(string Pattern, AccessModes Serves)> ServiceNamePatterns { get; init; } = [];
 
     public int? Port { get; init; }
 
@@ -79,19 +79,19 @@ internal sealed record OperatorPart
     /// <summary>
     /// The path of the setting for the number of standbys that must acknowledge each write, or null if there is none.
     /// </summary>
-    public string? SynchronousPath { get; init; }
+    public string? SynchronousReplicationPath { get; init; }
 
     /// <summary>The reason why the resource does not determine how data is replicated, or null if it does.</summary>
-    public string? DataUnknown { get; init; }
+    public string? UnknownReplicationReason { get; init; }
 }
 
 /// <summary>Lists the supported custom resources of Kubernetes operators.</summary>
 internal sealed class OperatorCatalog
 {
-    private readonly Dictionary<(string, string), OperatorResource> _table;
+    private readonly Dictionary<(string, string), OperatorResource> _resourcesByGroupAndKind;
 
     private OperatorCatalog(IEnumerable<OperatorResource> resources) =>
-        _table = resources.DistinctBy(r => (r.Group, r.Kind)).ToDictionary(r => (r.Group, r.Kind));
+        _resourcesByGroupAndKind = resources.DistinctBy(r => (r.Group, r.Kind)).ToDictionary(r => (r.Group, r.Kind));
 
     /// <summary>The operators that are supported without a custom catalog.</summary>
     public static OperatorCatalog BuiltIn { get; } =
@@ -105,19 +105,24 @@ internal sealed class OperatorCatalog
                 StopAnnotations = [("cnpg.io/hibernation", "on"), ("cnpg.io/fencedInstances", "\"*\"")],
                 NameLabel = "cnpg.io/cluster",
                 RoleLabel = "role",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "PostgreSQL",
-                        Component = ComponentKind.Database,
-                        CountPath = "instances",
-                        DefaultCount = 1,
+                        Kind = ComponentKind.Database,
+                        InstanceCountPath = "instances",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.PrimaryReplica,
                         Port = 5432,
                         // The older minSyncReplicas is ignored, because the operator lowers it while standbys are unavailable.
-                        SynchronousPath = "postgresql/synchronous",
-                        Names = [("{0}-rw", Access.Both), ("{0}-ro", Access.Read), ("{0}-r", Access.Read)],
+                        SynchronousReplicationPath = "postgresql/synchronous",
+                        ServiceNamePatterns =
+                        [
+                            ("{0}-rw", AccessModes.Both),
+                            ("{0}-ro", AccessModes.Read),
+                            ("{0}-r", AccessModes.Read),
+                        ],
                     },
                 ],
             },
@@ -129,19 +134,19 @@ internal sealed class OperatorCatalog
                 NameLabel = "cnpg.io/poolerName",
                 GetBackend = spec =>
                     spec.Find("cluster", "name")?.Text is { } cluster ? $"{cluster}-{spec["type"]?.Text ?? "rw"}" : null,
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "PgBouncer",
-                        Component = ComponentKind.LoadBalancer,
-                        CountPath = "instances",
-                        DefaultCount = 1,
+                        Kind = ComponentKind.LoadBalancer,
+                        InstanceCountPath = "instances",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.None,
                         Failover = Failover.ActiveActive,
                         Port = 5432,
                         PodTemplatePath = "template/spec",
-                        Names = [("{0}", Access.Both)],
+                        ServiceNamePatterns = [("{0}", AccessModes.Both)],
                     },
                 ],
             },
@@ -152,17 +157,22 @@ internal sealed class OperatorCatalog
                 Kind = "postgresql",
                 NameLabel = "cluster-name",
                 RoleLabel = "spilo-role",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "PostgreSQL",
-                        Component = ComponentKind.Database,
-                        CountPath = "numberOfInstances",
-                        DefaultCount = 1,
+                        Kind = ComponentKind.Database,
+                        InstanceCountPath = "numberOfInstances",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.PrimaryReplica,
                         Port = 5432,
-                        Names = [("{0}", Access.Both), ("{0}-repl", Access.Read), ("{0}-pooler", Access.Both)],
+                        ServiceNamePatterns =
+                        [
+                            ("{0}", AccessModes.Both),
+                            ("{0}-repl", AccessModes.Read),
+                            ("{0}-pooler", AccessModes.Both),
+                        ],
                     },
                 ],
             },
@@ -172,19 +182,20 @@ internal sealed class OperatorCatalog
                 Group = "rabbitmq.com",
                 Kind = "RabbitmqCluster",
                 NameLabel = "app.kubernetes.io/name",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "RabbitMQ",
-                        Component = ComponentKind.Broker,
-                        CountPath = "replicas",
-                        DefaultCount = 1,
+                        Kind = ComponentKind.Broker,
+                        InstanceCountPath = "replicas",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.Quorum,
                         Port = 5672,
-                        Names = [("{0}", Access.Both), ("{0}-nodes", Access.Both)],
+                        ServiceNamePatterns = [("{0}", AccessModes.Both), ("{0}-nodes", AccessModes.Both)],
                         PodTemplatePath = "",
-                        DataUnknown = "quorum queues and streams are replicated, but classic queues are stored on one node",
+                        UnknownReplicationReason =
+                            "quorum queues and streams are replicated, but classic queues are stored on one node",
                     },
                 ],
             },
@@ -194,22 +205,22 @@ internal sealed class OperatorCatalog
             {
                 Group = "databases.spotahome.com",
                 Kind = "RedisFailover",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "Redis",
-                        Component = ComponentKind.Cache,
-                        CountPath = "redis/replicas",
-                        DefaultCount = 3,
+                        Kind = ComponentKind.Cache,
+                        InstanceCountPath = "redis/replicas",
+                        DefaultInstanceCount = 3,
                         Style = ReplicationStyle.PrimaryReplica,
                         Port = 6379,
-                        Names =
+                        ServiceNamePatterns =
                         [
-                            ("rfs-{0}", Access.Both),
-                            ("rfr-{0}", Access.Both),
-                            ("rfrm-{0}", Access.Both),
-                            ("rfrs-{0}", Access.Read),
+                            ("rfs-{0}", AccessModes.Both),
+                            ("rfr-{0}", AccessModes.Both),
+                            ("rfrm-{0}", AccessModes.Both),
+                            ("rfrs-{0}", AccessModes.Read),
                         ],
                         PodTemplatePath = "redis",
                         PodLabels =
@@ -221,11 +232,11 @@ internal sealed class OperatorCatalog
                     },
                     new()
                     {
-                        Suffix = "#sentinel",
+                        IdSuffix = "#sentinel",
                         Technology = "Redis Sentinel",
-                        Component = ComponentKind.Coordination,
-                        CountPath = "sentinel/replicas",
-                        DefaultCount = 3,
+                        Kind = ComponentKind.Coordination,
+                        InstanceCountPath = "sentinel/replicas",
+                        DefaultInstanceCount = 3,
                         Style = ReplicationStyle.Quorum,
                         Port = 26379,
                         PodTemplatePath = "sentinel",
@@ -244,31 +255,35 @@ internal sealed class OperatorCatalog
                 Group = "kafka.strimzi.io",
                 Kind = "Kafka",
                 NameLabel = "strimzi.io/cluster",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "Kafka",
-                        Component = ComponentKind.Broker,
-                        CountPath = "kafka/replicas",
-                        DefaultCount = 1,
+                        Kind = ComponentKind.Broker,
+                        InstanceCountPath = "kafka/replicas",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.PrimaryReplica,
                         Port = 9092,
-                        Names = [("{0}-kafka-bootstrap", Access.Both), ("{0}-kafka-brokers", Access.Both)],
+                        ServiceNamePatterns =
+                        [
+                            ("{0}-kafka-bootstrap", AccessModes.Both),
+                            ("{0}-kafka-brokers", AccessModes.Both),
+                        ],
                         PodTemplatePath = "kafka/template/pod",
-                        DataUnknown = "each topic has its own replication factor",
+                        UnknownReplicationReason = "each topic has its own replication factor",
                     },
                     new()
                     {
-                        Suffix = "#zookeeper",
+                        IdSuffix = "#zookeeper",
                         Technology = "ZooKeeper",
-                        Component = ComponentKind.Coordination,
+                        Kind = ComponentKind.Coordination,
                         IsOptional = true,
-                        CountPath = "zookeeper/replicas",
-                        DefaultCount = 1,
+                        InstanceCountPath = "zookeeper/replicas",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.Quorum,
                         Port = 2181,
-                        Names = [("{0}-zookeeper-client", Access.Both)],
+                        ServiceNamePatterns = [("{0}-zookeeper-client", AccessModes.Both)],
                     },
                 ],
             },
@@ -279,23 +294,23 @@ internal sealed class OperatorCatalog
                 Kind = "PerconaXtraDBCluster",
                 AntiAffinity = AntiAffinityStyle.Percona,
                 NameLabel = "app.kubernetes.io/instance",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "MySQL",
-                        Component = ComponentKind.Database,
-                        CountPath = "pxc/size",
-                        DefaultCount = 3,
+                        Kind = ComponentKind.Database,
+                        InstanceCountPath = "pxc/size",
+                        DefaultInstanceCount = 3,
                         Style = ReplicationStyle.Quorum,
                         Failover = Failover.ActiveActive,
                         Port = 3306,
-                        Names =
+                        ServiceNamePatterns =
                         [
-                            ("{0}-pxc", Access.Both),
-                            ("{0}-haproxy", Access.Both),
-                            ("{0}-haproxy-replicas", Access.Read),
-                            ("{0}-proxysql", Access.Both),
+                            ("{0}-pxc", AccessModes.Both),
+                            ("{0}-haproxy", AccessModes.Both),
+                            ("{0}-haproxy-replicas", AccessModes.Read),
+                            ("{0}-proxysql", AccessModes.Both),
                         ],
                     },
                 ],
@@ -306,17 +321,17 @@ internal sealed class OperatorCatalog
                 Kind = "PerconaServerMongoDB",
                 AntiAffinity = AntiAffinityStyle.Percona,
                 NameLabel = "app.kubernetes.io/instance",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "MongoDB",
-                        Component = ComponentKind.Database,
-                        CountPath = "replsets[]/size",
-                        DefaultCount = 3,
+                        Kind = ComponentKind.Database,
+                        InstanceCountPath = "replsets[]/size",
+                        DefaultInstanceCount = 3,
                         Style = ReplicationStyle.Quorum,
                         Port = 27017,
-                        Names = [("{0}-rs0", Access.Both), ("{0}-mongos", Access.Both)],
+                        ServiceNamePatterns = [("{0}-rs0", AccessModes.Both), ("{0}-mongos", AccessModes.Both)],
                     },
                 ],
             },
@@ -324,17 +339,17 @@ internal sealed class OperatorCatalog
             {
                 Group = "mongodbcommunity.mongodb.com",
                 Kind = "MongoDBCommunity",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "MongoDB",
-                        Component = ComponentKind.Database,
-                        CountPath = "members",
-                        DefaultCount = 1,
+                        Kind = ComponentKind.Database,
+                        InstanceCountPath = "members",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.Quorum,
                         Port = 27017,
-                        Names = [("{0}-svc", Access.Both)],
+                        ServiceNamePatterns = [("{0}-svc", AccessModes.Both)],
                         PodTemplatePath = "statefulSet/spec/template/spec",
                         PodLabels = [("app", "{0}-svc")],
                     },
@@ -346,27 +361,27 @@ internal sealed class OperatorCatalog
                 Group = "elasticsearch.k8s.elastic.co",
                 Kind = "Elasticsearch",
                 NameLabel = "elasticsearch.k8s.elastic.co/cluster-name",
-                Parts =
+                Components =
                 [
                     new()
                     {
                         Technology = "Elasticsearch",
-                        Component = ComponentKind.SearchEngine,
-                        CountPath = "nodeSets[]/count",
-                        DefaultCount = 1,
+                        Kind = ComponentKind.SearchEngine,
+                        InstanceCountPath = "nodeSets[]/count",
+                        DefaultInstanceCount = 1,
                         Style = ReplicationStyle.Quorum,
                         Port = 9200,
-                        Names = [("{0}-es-http", Access.Both), ("{0}-es-internal-http", Access.Both)],
-                        DataUnknown = "each index has its own number of replicas",
+                        ServiceNamePatterns = [("{0}-es-http", AccessModes.Both), ("{0}-es-internal-http", AccessModes.Both)],
+                        UnknownReplicationReason = "each index has its own number of replicas",
                     },
                 ],
             },
         ]);
 
-    public IEnumerable<OperatorResource> All => _table.Values;
+    public IEnumerable<OperatorResource> All => _resourcesByGroupAndKind.Values;
 
     /// <summary>Returns a catalog with additional operators, which take precedence for the same group and kind.</summary>
-    public OperatorCatalog With(IEnumerable<OperatorResource> resources) => new(resources.Concat(All));
+    public OperatorCatalog WithResources(IEnumerable<OperatorResource> resources) => new(resources.Concat(All));
 
-    public OperatorResource? Find(string group, string kind) => _table.GetValueOrDefault((group, kind));
+    public OperatorResource? Find(string group, string kind) => _resourcesByGroupAndKind.GetValueOrDefault((group, kind));
 }

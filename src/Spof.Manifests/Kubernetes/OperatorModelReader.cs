@@ -11,7 +11,7 @@ internal static partial class OperatorModelReader
     private const string NamePlaceholder = "{name}";
     private const string SpecPrefix = "spec.";
 
-    private static readonly (string, ComponentKind)[] Kinds =
+    private static readonly (string, ComponentKind)[] ComponentKindNames =
     [
         ("service", ComponentKind.Workload),
         ("database", ComponentKind.Database),
@@ -22,7 +22,7 @@ internal static partial class OperatorModelReader
         ("coordination", ComponentKind.Coordination),
     ];
 
-    private static readonly (string, ReplicationStyle)[] Styles =
+    private static readonly (string, ReplicationStyle)[] ReplicationStyleNames =
     [
         ("none", ReplicationStyle.None),
         ("primaryReplica", ReplicationStyle.PrimaryReplica),
@@ -32,7 +32,7 @@ internal static partial class OperatorModelReader
         ("unknown", ReplicationStyle.Unknown),
     ];
 
-    private static readonly (string, FailoverKind)[] Failovers =
+    private static readonly (string, FailoverKind)[] FailoverKindNames =
     [
         ("none", FailoverKind.None),
         ("manual", FailoverKind.Manual),
@@ -46,23 +46,23 @@ internal static partial class OperatorModelReader
     {
         fields.GetString("notes");
         var kind = fields.GetRequiredString("kind");
-        if (kind.Length > 0 && (!char.IsAsciiLetterUpper(kind[0]) || KindCatalog.HasBuiltInMeaning(kind)))
+        if (kind.Length > 0 && (!char.IsAsciiLetterUpper(kind[0]) || KubernetesKindCatalog.HasBuiltInMeaning(kind)))
         {
-            fields.Report(
+            fields.ReportError(
                 "'kind' must start with an uppercase letter and must not be a kind that spof reads itself",
                 fields.Get("kind")
             );
         }
 
         fields.Require("workload");
-        var workload = fields.GetObject("workload", part => ReadPart(part, suffix: ""));
-        var coordinator = fields.GetObject("coordinator", part => ReadPart(part, "#" + ReadCoordinatorName(part)));
+        var workload = fields.GetObject("workload", part => ReadComponent(part, suffix: ""));
+        var coordinator = fields.GetObject("coordinator", part => ReadComponent(part, "#" + ReadCoordinatorName(part)));
         return new OperatorResource
         {
             Group = fields.GetRequiredString("group"),
             Kind = kind,
             NameLabel = fields.GetString("nameLabel"),
-            Parts = [.. new[] { workload, coordinator }.OfType<OperatorPart>()],
+            Components = [.. new[] { workload, coordinator }.OfType<OperatorComponent>()],
         };
     }
 
@@ -71,34 +71,38 @@ internal static partial class OperatorModelReader
         var name = fields.GetRequiredString("name");
         if (!name.All(c => char.IsAsciiLetterOrDigit(c) || c == '-'))
         {
-            fields.Report("'name' must contain only letters, digits and hyphens", fields.Get("name"));
+            fields.ReportError("'name' must contain only letters, digits and hyphens", fields.Get("name"));
         }
 
         return name;
     }
 
-    private static OperatorPart ReadPart(JsonFields fields, string suffix)
+    private static OperatorComponent ReadComponent(JsonFields fields, string suffix)
     {
         fields.Require("replicasPath");
         fields.Require("defaultReplicas");
         var port = fields.GetCount("port");
         if (port is 0 or > ushort.MaxValue)
         {
-            fields.Report("'port' must be from 1 to 65535", fields.Get("port"));
+            fields.ReportError("'port' must be from 1 to 65535", fields.Get("port"));
         }
 
-        var podSpec = fields.GetString("podSpecPath") == "spec" ? "" : ReadPath(fields, "podSpecPath", PlainPath());
-        return new OperatorPart
+        var podSpec = fields.GetString("podSpecPath") == "spec" ? "" : ReadPath(fields, "podSpecPath", SpecPathRegex());
+        return new OperatorComponent
         {
-            Suffix = suffix,
+            IdSuffix = suffix,
             Technology = fields.GetRequiredString("product"),
-            Component = ReadChoice(fields, "kind", Kinds),
-            CountPath = ReadPath(fields, "replicasPath", CountPath()) ?? "",
-            DefaultCount = fields.GetCount("defaultReplicas") ?? 0,
-            Style = ReadChoice(fields, "replication", Styles),
-            Failover = new Failover(ReadChoice(fields, "failover", Failovers)),
+            Kind = ReadChoice(fields, "kind", ComponentKindNames),
+            InstanceCountPath = ReadPath(fields, "replicasPath", ReplicasPathRegex()) ?? "",
+            DefaultInstanceCount = fields.GetCount("defaultReplicas") ?? 0,
+            Style = ReadChoice(fields, "replication", ReplicationStyleNames),
+            Failover = new Failover(ReadChoice(fields, "failover", FailoverKindNames)),
             Port = port,
-            Names = [.. ReadServices(fields, "services", Access.Both), .. ReadServices(fields, "readOnlyServices", Access.Read)],
+            ServiceNamePatterns =
+            [
+                .. ReadServices(fields, "services", AccessModes.Both),
+                .. ReadServices(fields, "readOnlyServices", AccessModes.Read),
+            ],
             PodTemplatePath = podSpec,
             PodLabels = [.. fields.GetMembers("podLabels").Select(label => (label.Name, ReadPattern(fields, label.Value)))],
         };
@@ -120,14 +124,14 @@ internal static partial class OperatorModelReader
 
         if (!form.IsMatch(path))
         {
-            fields.Report($"'{name}' must be a dotted path that starts with 'spec'", fields.Get(name));
+            fields.ReportError($"'{name}' must be a dotted path that starts with 'spec'", fields.Get(name));
             return null;
         }
 
         return path[SpecPrefix.Length..].Replace('.', '/');
     }
 
-    private static IEnumerable<(string, Access)> ReadServices(JsonFields fields, string name, Access access) =>
+    private static IEnumerable<(string, AccessModes)> ReadServices(JsonFields fields, string name, AccessModes access) =>
         fields.GetItems(name).Select(item => (ReadPattern(fields, item), access));
 
     /// <summary>Converts a string that may contain <c>{name}</c> to a format string.</summary>
@@ -136,16 +140,16 @@ internal static partial class OperatorModelReader
         var literal = value.Text.Replace(NamePlaceholder, "", StringComparison.Ordinal);
         if (value is not { Kind: JsonKind.String, Text.Length: > 0 } || literal.AsSpan().ContainsAny('{', '}'))
         {
-            fields.Report($"a service name or label must be a string whose only placeholder is {NamePlaceholder}", value);
+            fields.ReportError($"a service name or label must be a string whose only placeholder is {NamePlaceholder}", value);
         }
 
         return value.Text.Replace(NamePlaceholder, "{0}", StringComparison.Ordinal);
     }
 
     [GeneratedRegex(@"^spec(\.[\w-]+)+$")]
-    private static partial Regex PlainPath();
+    private static partial Regex SpecPathRegex();
 
     /// <summary>Matches a dotted path, or a field in each item of a list, such as <c>spec.pools[].size</c>.</summary>
     [GeneratedRegex(@"^spec((\.[\w-]+)+|\.[\w-]+\[\]\.[\w-]+)$")]
-    private static partial Regex CountPath();
+    private static partial Regex ReplicasPathRegex();
 }

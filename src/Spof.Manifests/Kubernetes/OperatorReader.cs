@@ -5,7 +5,7 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Converts operator custom resources to replicated workloads and the Services that the operator creates.</summary>
-internal sealed class OperatorReader(ObjectSet objects)
+internal sealed class OperatorReader(KubernetesObjectSet objects)
 {
     /// <summary>The routes from connection poolers to their stores, populated by <see cref="Read"/>.</summary>
     public List<RouteDeclaration> Routes { get; } = [];
@@ -13,9 +13,9 @@ internal sealed class OperatorReader(ObjectSet objects)
     /// <summary>The gaps for stopped resources and invalid replica counts, populated by <see cref="Read"/>.</summary>
     public List<Gap> Gaps { get; } = [];
 
-    public List<(WorkloadDeclaration Workload, IReadOnlyList<NameDeclaration> Names)> Read()
+    public List<(WorkloadDeclaration Workload, IReadOnlyList<HostNameDeclaration> Names)> Read()
     {
-        var found = new List<(WorkloadDeclaration, IReadOnlyList<NameDeclaration>)>();
+        var found = new List<(WorkloadDeclaration, IReadOnlyList<HostNameDeclaration>)>();
         objects.ReadEach(objects.All, resource =>
         {
             if (objects.Operators.Find(resource.Group, resource.Kind) is not { } known)
@@ -23,7 +23,7 @@ internal sealed class OperatorReader(ObjectSet objects)
                 return;
             }
 
-            if (FindStop(resource, known) is var (state, at))
+            if (FindStopAnnotation(resource, known) is var (state, at))
             {
                 Gaps.Add(new StoppedWorkload(resource.Id, state).ToGap(at, $"{resource.Kind} '{resource.Name}'"));
                 return;
@@ -31,21 +31,21 @@ internal sealed class OperatorReader(ObjectSet objects)
 
             if (resource.Spec is { } spec && known.GetBackend?.Invoke(spec) is { } backend)
             {
-                Routes.Add(CreateRoute(resource, backend, known.Parts[0].Port));
+                Routes.Add(CreateRoute(resource, backend, known.Components[0].Port));
             }
 
-            var parts = known.Parts.Where(p => Exists(p, resource)).ToList();
-            ImmutableArray<string> coordinators = [.. parts.Where(p => p.Suffix != "").Select(p => resource.Id + p.Suffix)];
+            var parts = known.Components.Where(p => IsComponentPresent(p, resource)).ToList();
+            ImmutableArray<string> coordinators = [.. parts.Where(p => p.IdSuffix != "").Select(p => resource.Id + p.IdSuffix)];
             foreach (var part in parts)
             {
-                var names = part.Names.Select(n => Name(resource, part, n.Pattern, n.Serves));
-                found.Add((Workload(resource, known, part, coordinators), [.. names]));
+                var names = part.ServiceNamePatterns.Select(n => CreateServiceName(resource, part, n.Pattern, n.Serves));
+                found.Add((CreateWorkload(resource, known, part, coordinators), [.. names]));
             }
         });
         return found;
     }
 
-    private static (string State, SourcePosition At)? FindStop(KubernetesObject resource, OperatorResource known)
+    private static (string State, SourcePosition At)? FindStopAnnotation(KubernetesObject resource, OperatorResource known)
     {
         foreach (var (name, value) in known.StopAnnotations)
         {
@@ -65,45 +65,45 @@ internal sealed class OperatorReader(ObjectSet objects)
         new()
         {
             Id = $"{pooler.Id}#:{port}",
-            ViaWorkloadId = pooler.Id,
+            ProxyWorkloadId = pooler.Id,
             ListenPort = port,
             Backends = [new(new EndpointAddress(backend, port), pooler.Namespace, IsBackup: false, pooler.ToEvidence())],
             At = pooler.ToEvidence(),
         };
 
-    private static bool Exists(OperatorPart part, KubernetesObject resource) =>
-        !part.IsOptional || Numbers(resource.Spec, part.CountPath).Any(n => n is not null);
+    private static bool IsComponentPresent(OperatorComponent part, KubernetesObject resource) =>
+        !part.IsOptional || FindCountNodes(resource.Spec, part.InstanceCountPath).Any(n => n is not null);
 
-    private WorkloadDeclaration Workload(
+    private WorkloadDeclaration CreateWorkload(
         KubernetesObject resource,
         OperatorResource known,
-        OperatorPart part,
+        OperatorComponent part,
         ImmutableArray<string> coordinators
     )
     {
-        var (instances, at) = InstancesOf(resource, part);
-        var id = resource.Id + part.Suffix;
-        var unknowns = ImmutableArray.CreateBuilder<Unknown>();
-        if (part.DataUnknown is { } reason && instances.Max > 1)
+        var (instances, at) = ReadInstanceCount(resource, part);
+        var id = resource.Id + part.IdSuffix;
+        var unknowns = ImmutableArray.CreateBuilder<UnknownFact>();
+        if (part.UnknownReplicationReason is { } reason && instances.Max > 1)
         {
-            unknowns.Add(new Unknown("replication", reason, resource.At));
+            unknowns.Add(new UnknownFact("replication", reason, resource.At));
         }
 
         var replication = CreateReplication(resource, part, coordinators);
         return new WorkloadDeclaration
         {
             Id = id,
-            Name = resource.Name + part.Suffix.Replace('#', '-'),
+            Name = resource.Name + part.IdSuffix.Replace('#', '-'),
             Scope = resource.Namespace,
             SourceKind = resource.Kind,
             Instances = instances,
             InstancesAt = at,
-            Placement = Placement(resource, known, part),
+            Placement = ReadPlacement(resource, known, part),
             Update = UpdateStyle.Rolling,
-            Repair = SelfRepair.OnExitOrUnhealthy,
+            Repair = SelfHealingPolicy.OnExitOrUnhealthy,
             // As in a StatefulSet, a member's data must not be used by two pods, so it moves only after its node is removed.
-            Relocation = part.Component.IsStore() ? Relocation.OnceHostIsGone : Relocation.Elsewhere,
-            Kind = part.Component,
+            Relocation = part.Kind.IsStore() ? RelocationPolicy.OnceHostIsGone : RelocationPolicy.Elsewhere,
+            Kind = part.Kind,
             Technology = part.Technology,
             Replication = replication,
             At = resource.ToEvidence(),
@@ -114,19 +114,19 @@ internal sealed class OperatorReader(ObjectSet objects)
 
     private ReplicationDeclaration CreateReplication(
         KubernetesObject resource,
-        OperatorPart part,
+        OperatorComponent part,
         ImmutableArray<string> coordinators
     )
     {
-        var synchronous = part.SynchronousPath is { } path ? Synchronous(resource, path) : null;
+        var synchronous = part.SynchronousReplicationPath is { } path ? ReadSynchronousStandbys(resource, path) : null;
         var style = resource.Spec?["replsets"]?.Items.Count > 1 ? ReplicationStyle.Sharded : part.Style;
-        var coordinatorHosts = part.Suffix == "" ? coordinators : [];
-        var destinations = part.Component == ComponentKind.Broker ? DestinationsOf(resource) : [];
+        var coordinatorHosts = part.IdSuffix == "" ? coordinators : [];
+        var destinations = part.Kind == ComponentKind.Broker ? ReadBrokerDestinations(resource) : [];
         return new ReplicationDeclaration
         {
             Style = style,
             Failover = part.Failover,
-            Members = [resource.Id + part.Suffix],
+            Members = [resource.Id + part.IdSuffix],
             ClusterName = resource.Name,
             CoordinatorHosts = coordinatorHosts,
             Destinations = destinations,
@@ -135,52 +135,58 @@ internal sealed class OperatorReader(ObjectSet objects)
         };
     }
 
-    private (Count, Evidence) InstancesOf(KubernetesObject resource, OperatorPart part)
+    private (Count, Evidence) ReadInstanceCount(KubernetesObject resource, OperatorComponent part)
     {
         // Newer Strimzi versions declare the broker count in separate KafkaNodePool resources.
         var pools =
-            resource.Kind == "Kafka" && part.Suffix == ""
-                ? objects.OfKind("KafkaNodePool").Where(p => IsBrokerPoolOf(p, resource)).ToList()
+            resource.Kind == "Kafka" && part.IdSuffix == ""
+                ? objects.GetByKind("KafkaNodePool").Where(p => IsKafkaBrokerPool(p, resource)).ToList()
                 : [];
-        var numbers =
-            pools.Count > 0 ? pools.ConvertAll(p => p.Spec?["replicas"]) : Numbers(resource.Spec, part.CountPath).ToList();
-        var stated = numbers.Find(n => n is not null);
-        if (numbers.Exists(n => n is not null && n.Integer is null))
+        var countNodes =
+            pools.Count > 0
+                ? pools.ConvertAll(p => p.Spec?["replicas"])
+                : FindCountNodes(resource.Spec, part.InstanceCountPath).ToList();
+        var firstCountNode = countNodes.Find(n => n is not null);
+        if (countNodes.Exists(n => n is not null && n.IntegerValue is null))
         {
             return (
-                EvaluatedScalar.OpenCount(stated) ?? Count.Unknown("the number of instances is not a number"),
+                EvaluatedScalar.GetUnknownInstanceCount(firstCountNode)
+                    ?? Count.CreateUnknown("the number of instances is not a number"),
                 resource.ToEvidence()
             );
         }
 
-        var count = numbers.Count == 0 ? part.DefaultCount : numbers.Sum(n => (long)(n?.Integer ?? part.DefaultCount));
-        var negative = numbers.Find(n => n?.Integer < 0);
+        var count =
+            countNodes.Count == 0
+                ? part.DefaultInstanceCount
+                : countNodes.Sum(n => (long)(n?.IntegerValue ?? part.DefaultInstanceCount));
+        var negative = countNodes.Find(n => n?.IntegerValue < 0);
         if (negative is not null || count > int.MaxValue)
         {
             Gaps.Add(
                 new Gap(
-                    (negative ?? stated!).At,
+                    (negative ?? firstCountNode!).At,
                     $"The replica count of {resource.Kind} '{resource.Name}' is out of range.",
                     GapKind.Error
                 )
             );
-            return (Count.Unknown("the replica count is out of range"), resource.ToEvidence());
+            return (Count.CreateUnknown("the replica count is out of range"), resource.ToEvidence());
         }
 
-        var field = part.CountPath[(part.CountPath.LastIndexOf('/') + 1)..];
-        var at = stated is null
+        var field = part.InstanceCountPath[(part.InstanceCountPath.LastIndexOf('/') + 1)..];
+        var at = firstCountNode is null
             ? resource.ToEvidence()
-            : new Evidence(EvidenceLayer.Manifest, stated.At, $"{field}: {stated.Integer}");
-        return (Count.Exactly((int)count), at);
+            : new Evidence(EvidenceLayer.Manifest, firstCountNode.At, $"{field}: {firstCountNode.IntegerValue}");
+        return (Count.FromExact((int)count), at);
     }
 
     // With dataDurability "preferred", the operator lowers the number while standbys are unavailable. With standbyNamesPre or
     // standbyNamesPost, standbys outside the cluster also count. In both cases no fixed requirement is known.
-    private static (int Standbys, Evidence At)? Synchronous(KubernetesObject resource, string path)
+    private static (int Standbys, Evidence At)? ReadSynchronousStandbys(KubernetesObject resource, string path)
     {
         if (
             resource.Spec?.Find(path.Split('/')) is not { } synchronous
-            || synchronous["number"] is not { Integer: > 0 and var number } at
+            || synchronous["number"] is not { IntegerValue: > 0 and var number } at
             || synchronous["dataDurability"]?.Text == "preferred"
             || synchronous["standbyNamesPre"]?.Items.Count > 0
             || synchronous["standbyNamesPost"]?.Items.Count > 0
@@ -192,73 +198,83 @@ internal sealed class OperatorReader(ObjectSet objects)
         return (number, new Evidence(EvidenceLayer.Manifest, at.At, $"synchronous number: {number}"));
     }
 
-    private ImmutableArray<DestinationCopies> DestinationsOf(KubernetesObject broker) =>
+    private ImmutableArray<DestinationReplication> ReadBrokerDestinations(KubernetesObject broker) =>
         [
             .. objects
-                .OfKind("KafkaTopic")
-                .Where(topic => IsPartOf(topic, broker))
-                .Select(topic => new DestinationCopies(
+                .GetByKind("KafkaTopic")
+                .Where(topic => BelongsToKafkaCluster(topic, broker))
+                .Select(topic => new DestinationReplication(
                     topic.Spec?["topicName"]?.Text ?? topic.Name,
-                    topic.Spec?["replicas"]?.Integer,
-                    topic.Spec?.Find("config", "min.insync.replicas")?.Integer,
+                    topic.Spec?["replicas"]?.IntegerValue,
+                    topic.Spec?.Find("config", "min.insync.replicas")?.IntegerValue,
                     topic.ToEvidence()
                 )),
-            .. TopologyOf(broker, "Queue").Select(queue => CopiesOf(queue, broker)),
-            .. BrokerDefaults.OfKafka(key =>
+            .. GetRabbitMqTopologyObjects(broker, "Queue").Select(queue => ReadQueueReplicas(queue, broker)),
+            .. BrokerReplicationDefaults.ReadFromKafkaSettings(key =>
                 broker.Spec?.Find("kafka", "config", key) is { Text: { } text } set
                     ? (text, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {text}"))
                     : null
             ),
-            .. QueueDefaultsOf(broker),
+            .. ReadQueueDefaults(broker),
         ];
 
-    private IEnumerable<KubernetesObject> TopologyOf(KubernetesObject broker, string kind) =>
-        objects.OfKind(kind).Where(part => part.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name);
+    private IEnumerable<KubernetesObject> GetRabbitMqTopologyObjects(KubernetesObject broker, string kind) =>
+        objects.GetByKind(kind).Where(part => part.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name);
 
-    private IEnumerable<DestinationCopies> QueueDefaultsOf(KubernetesObject broker) =>
-        BrokerDefaults
-            .OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At)
+    private IEnumerable<DestinationReplication> ReadQueueDefaults(KubernetesObject broker) =>
+        BrokerReplicationDefaults
+            .ReadFromRabbitMqConfig(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At)
             .Concat(
-                TopologyOf(broker, "Vhost")
+                GetRabbitMqTopologyObjects(broker, "Vhost")
                     .Where(host => host.Spec!["defaultQueueType"]?.Text == "quorum")
-                    .Select(host => new DestinationCopies(null, BrokerDefaults.QuorumSize, null, host.ToEvidence()))
+                    .Select(host => new DestinationReplication(
+                        null,
+                        BrokerReplicationDefaults.DefaultQuorumQueueSize,
+                        null,
+                        host.ToEvidence()
+                    ))
             );
 
     /// <summary>Reads a queue's replica count. A queue without a type uses the broker's default, or else is classic.</summary>
-    private DestinationCopies CopiesOf(KubernetesObject queue, KubernetesObject broker)
+    private DestinationReplication ReadQueueReplicas(KubernetesObject queue, KubernetesObject broker)
     {
         var type = (queue.Spec!["type"] ?? queue.Spec.Find("arguments", "x-queue-type"))?.Text;
-        var isClassic = type is null ? !QueueDefaultsOf(broker).Any() : type == "classic";
-        var replicas = isClassic ? 1 : BrokerDefaults.QuorumSize;
-        var evidence = type is null ? queue.ToEvidence(Certainty.Inferred) : queue.ToEvidence();
+        var isClassic = type is null ? !ReadQueueDefaults(broker).Any() : type == "classic";
+        var replicas = isClassic ? 1 : BrokerReplicationDefaults.DefaultQuorumQueueSize;
+        var evidence = type is null ? queue.ToEvidence(EvidenceCertainty.Inferred) : queue.ToEvidence();
         return new(queue.Spec["name"]?.Text ?? queue.Name, replicas, null, evidence);
     }
 
-    private static bool IsPartOf(KubernetesObject part, KubernetesObject kafka) =>
+    private static bool BelongsToKafkaCluster(KubernetesObject part, KubernetesObject kafka) =>
         part.Namespace == kafka.Namespace && part.Node.Find("metadata", "labels", "strimzi.io/cluster")?.Text == kafka.Name;
 
-    private static bool IsBrokerPoolOf(KubernetesObject pool, KubernetesObject kafka) =>
-        IsPartOf(pool, kafka) && (pool.Spec?["roles"]?.Items ?? []).Any(r => r.Text == "broker");
+    private static bool IsKafkaBrokerPool(KubernetesObject pool, KubernetesObject kafka) =>
+        BelongsToKafkaCluster(pool, kafka) && (pool.Spec?["roles"]?.Items ?? []).Any(r => r.Text == "broker");
 
-    private static NameDeclaration Name(KubernetesObject resource, OperatorPart part, string pattern, Access serves)
+    private static HostNameDeclaration CreateServiceName(
+        KubernetesObject resource,
+        OperatorComponent part,
+        string pattern,
+        AccessModes serves
+    )
     {
         var name = string.Format(CultureInfo.InvariantCulture, pattern, resource.Name);
-        return new NameDeclaration
+        return new HostNameDeclaration
         {
             Id = $"k8s:{resource.Namespace}/Service/{name}",
             Name = name,
             Scope = resource.Namespace,
-            OtherNames = ServiceNames.HostsOfService(name, resource.Namespace),
-            WorkloadIds = [resource.Id + part.Suffix],
-            Serves = serves,
+            OtherNames = ServiceDnsNames.GetQualifiedNames(name, resource.Namespace),
+            WorkloadIds = [resource.Id + part.IdSuffix],
+            ServedAccess = serves,
             Ports = part.Port is { } port ? [new PortMapping(null, port, port)] : [],
-            At = resource.ToEvidence(Certainty.Resolved),
+            At = resource.ToEvidence(EvidenceCertainty.Resolved),
         };
     }
 
-    private static PlacementDeclaration Placement(KubernetesObject resource, OperatorResource known, OperatorPart part)
+    private static PlacementDeclaration ReadPlacement(KubernetesObject resource, OperatorResource known, OperatorComponent part)
     {
-        var labels = Labels(resource, known, part);
+        var labels = GetPodLabels(resource, known, part);
         if (known.AntiAffinity == AntiAffinityStyle.CloudNativePg)
         {
             var affinity = resource.Spec?["affinity"];
@@ -270,15 +286,19 @@ internal sealed class OperatorReader(ObjectSet objects)
                 affinity?["nodeSelector"],
                 affinity?["nodeAffinity"]
             );
-            if (affinity?["enablePodAntiAffinity"]?.Boolean == false)
+            if (affinity?["enablePodAntiAffinity"]?.BooleanValue == false)
             {
                 return stated;
             }
 
             var isHard = affinity?["podAntiAffinityType"]?.Text == "required";
-            return With(
+            return AddSpread(
                 stated,
-                Spread(affinity?["topologyKey"]?.Text ?? "kubernetes.io/hostname", isHard, affinity?.At ?? resource.At)
+                CreateAntiAffinitySpread(
+                    affinity?["topologyKey"]?.Text ?? "kubernetes.io/hostname",
+                    isHard,
+                    affinity?.At ?? resource.At
+                )
             );
         }
 
@@ -286,7 +306,7 @@ internal sealed class OperatorReader(ObjectSet objects)
         {
             var affinity = (resource.Spec?["pxc"] ?? resource.Spec?["replsets"]?.Items.FirstOrDefault())?["affinity"];
             return affinity?["antiAffinityTopologyKey"] is { Text: { } key } stated
-                ? With(new PlacementDeclaration(), Spread(key, isHard: true, stated.At))
+                ? AddSpread(new PlacementDeclaration(), CreateAntiAffinitySpread(key, isHard: true, stated.At))
                 : new PlacementDeclaration();
         }
 
@@ -301,12 +321,12 @@ internal sealed class OperatorReader(ObjectSet objects)
             : PlacementReader.Read(resource.Namespace, labels, template).Placement;
     }
 
-    private static PlacementDeclaration With(PlacementDeclaration placement, SpreadDeclaration? spread) =>
+    private static PlacementDeclaration AddSpread(PlacementDeclaration placement, SpreadDeclaration? spread) =>
         spread is null ? placement : placement with { Spread = placement.Spread.Add(spread) };
 
-    private static SpreadDeclaration? Spread(string topologyKey, bool isHard, SourcePosition at)
+    private static SpreadDeclaration? CreateAntiAffinitySpread(string topologyKey, bool isHard, SourcePosition at)
     {
-        if (Topology.KindOf(topologyKey) is not { } kind)
+        if (TopologyLabels.GetDomainKind(topologyKey) is not { } kind)
         {
             return null;
         }
@@ -316,29 +336,29 @@ internal sealed class OperatorReader(ObjectSet objects)
     }
 
     /// <summary>Returns the labels that the operator adds to its pods.</summary>
-    private static YamlMapping Labels(KubernetesObject resource, OperatorResource known, OperatorPart part)
+    private static YamlMapping GetPodLabels(KubernetesObject resource, OperatorResource known, OperatorComponent part)
     {
         var labels = part.PodLabels.Select(l =>
-            Label(l.Key, string.Format(CultureInfo.InvariantCulture, l.Value, resource.Name))
+            CreateLabel(l.Key, string.Format(CultureInfo.InvariantCulture, l.Value, resource.Name))
         );
         return YamlMapping.FromEntries(
             resource.At,
-            [.. known.NameLabel is { } name ? labels.Prepend(Label(name, resource.Name)) : labels]
+            [.. known.NameLabel is { } name ? labels.Prepend(CreateLabel(name, resource.Name)) : labels]
         );
 
-        YamlEntry Label(string key, string value) =>
+        YamlEntry CreateLabel(string key, string value) =>
             new(key, resource.At, new YamlScalar(resource.At, null, value, isPlain: false));
     }
 
     /// <summary>Returns the instance count nodes at a path, with null for each one that is absent.</summary>
-    private static IEnumerable<YamlNode?> Numbers(YamlNode? spec, string path)
+    private static IEnumerable<YamlNode?> FindCountNodes(YamlNode? spec, string path)
     {
-        var list = path.IndexOf("[]/", StringComparison.Ordinal);
-        if (list < 0)
+        var listMarkerIndex = path.IndexOf("[]/", StringComparison.Ordinal);
+        if (listMarkerIndex < 0)
         {
             return [spec?.Find(path.Split('/'))];
         }
 
-        return (spec?[path[..list]]?.Items ?? []).Select(item => item[path[(list + 3)..]]);
+        return (spec?[path[..listMarkerIndex]]?.Items ?? []).Select(item => item[path[(listMarkerIndex + 3)..]]);
     }
 }

@@ -6,10 +6,11 @@ internal sealed class PlacementReader
     private readonly string _namespace;
     private readonly YamlNode? _labels;
     private readonly ImmutableArray<SpreadDeclaration>.Builder _spread = ImmutableArray.CreateBuilder<SpreadDeclaration>();
-    private readonly ImmutableArray<LimitDeclaration>.Builder _limitedBy = ImmutableArray.CreateBuilder<LimitDeclaration>();
-    private readonly List<Unknown> _unknowns = [];
-    private readonly Dictionary<DomainKind, List<string>> _limits = [];
-    private readonly Dictionary<DomainKind, Evidence> _colocated = [];
+    private readonly ImmutableArray<PlacementRestriction>.Builder _restrictions =
+        ImmutableArray.CreateBuilder<PlacementRestriction>();
+    private readonly List<UnknownFact> _unknowns = [];
+    private readonly Dictionary<FailureDomainKind, List<string>> _allowedDomains = [];
+    private readonly Dictionary<FailureDomainKind, Evidence> _colocationEvidence = [];
 
     private PlacementReader(string ns, YamlNode? labels)
     {
@@ -21,7 +22,7 @@ internal sealed class PlacementReader
     /// <param name="ns">The namespace of the pods.</param>
     /// <param name="labels">The labels of the pods.</param>
     /// <param name="podSpec">The pod spec.</param>
-    public static (PlacementDeclaration Placement, IReadOnlyList<Unknown> Unknowns) Read(
+    public static (PlacementDeclaration Placement, IReadOnlyList<UnknownFact> Unknowns) Read(
         string ns,
         YamlNode? labels,
         YamlNode podSpec
@@ -31,14 +32,16 @@ internal sealed class PlacementReader
         reader.ReadSpread(podSpec["topologySpreadConstraints"]);
         reader.ReadAntiAffinity(podSpec.Find("affinity", "podAntiAffinity"));
         reader.ReadAffinity(podSpec.Find("affinity", "podAffinity"));
-        reader.ReadLimits(podSpec["nodeSelector"], podSpec.Find("affinity", "nodeAffinity"));
+        reader.ReadNodeRestrictions(podSpec["nodeSelector"], podSpec.Find("affinity", "nodeAffinity"));
         if (podSpec["nodeName"] is { Text: { } node } at)
         {
-            reader.Limit(DomainKind.Host, [node], at.At, $"nodeName: {node}");
+            reader.RestrictToDomains(FailureDomainKind.Host, [node], at.At, $"nodeName: {node}");
         }
 
         return (
-            podSpec["tolerations"] is { } tolerations ? WithTolerations(reader.Result(), tolerations, podSpec) : reader.Result(),
+            podSpec["tolerations"] is { } tolerations
+                ? WithTolerations(reader.BuildPlacement(), tolerations, podSpec)
+                : reader.BuildPlacement(),
             reader._unknowns
         );
     }
@@ -56,12 +59,12 @@ internal sealed class PlacementReader
         var reader = new PlacementReader(ns, labels);
         reader.ReadSpread(spread);
         reader.ReadAntiAffinity(antiAffinity);
-        reader.ReadLimits(nodeSelector, nodeAffinity);
-        return reader.Result();
+        reader.ReadNodeRestrictions(nodeSelector, nodeAffinity);
+        return reader.BuildPlacement();
     }
 
     /// <summary>Returns the selectors of required anti-affinity terms and of spread constraints that forbid co-location.</summary>
-    public static YamlNode[] AvoidedPods(YamlNode podSpec)
+    public static YamlNode[] GetAntiAffinitySelectors(YamlNode podSpec)
     {
         if (podSpec["affinity"] is null && podSpec["topologySpreadConstraints"] is null)
         {
@@ -73,12 +76,12 @@ internal sealed class PlacementReader
             ?.Items
             ?? [];
         var strictSpreads = podSpec["topologySpreadConstraints"]
-            ?.Items.Where(c => c["minDomains"]?.Integer > 1 && c["maxSkew"]?.Integer == 1) ?? [];
+            ?.Items.Where(c => c["minDomains"]?.IntegerValue > 1 && c["maxSkew"]?.IntegerValue == 1) ?? [];
         return
         [
             .. antiAffinityTerms
                 .Concat(strictSpreads)
-                .Where(term => Topology.KindOf(term["topologyKey"]?.Text) is not null)
+                .Where(term => TopologyLabels.GetDomainKind(term["topologyKey"]?.Text) is not null)
                 .Select(term => term["labelSelector"])
                 .OfType<YamlNode>(),
         ];
@@ -94,9 +97,9 @@ internal sealed class PlacementReader
 
     private static Taint ReadToleration(YamlNode toleration) =>
         new(
-            Filled(toleration["key"]),
+            GetNonEmptyText(toleration["key"]),
             toleration["operator"]?.Text == "Exists" ? null : toleration["value"]?.Text ?? "",
-            Filled(toleration["effect"])
+            GetNonEmptyText(toleration["effect"])
         );
 
     /// <summary>Returns the node label requirements, each as a list of alternative <c>key=value</c> pairs.</summary>
@@ -128,24 +131,24 @@ internal sealed class PlacementReader
         }
     }
 
-    private static string? Filled(YamlNode? node) => node?.Text is [_, ..] text ? text : null;
+    private static string? GetNonEmptyText(YamlNode? node) => node?.Text is [_, ..] text ? text : null;
 
-    private void ReadLimits(YamlNode? nodeSelector, YamlNode? nodeAffinity)
+    private void ReadNodeRestrictions(YamlNode? nodeSelector, YamlNode? nodeAffinity)
     {
         ReadNodeSelector(nodeSelector);
         ReadNodeAffinity(nodeAffinity?["requiredDuringSchedulingIgnoredDuringExecution"]);
     }
 
-    private PlacementDeclaration Result() =>
+    private PlacementDeclaration BuildPlacement() =>
         new()
         {
-            Host = _limits.GetValueOrDefault(DomainKind.Host) is [var host] ? host : null,
-            Zones = [.. _limits.GetValueOrDefault(DomainKind.Zone) ?? []],
-            Regions = [.. _limits.GetValueOrDefault(DomainKind.Region) ?? []],
-            OneHost = _colocated.GetValueOrDefault(DomainKind.Host),
-            OneZone = _colocated.GetValueOrDefault(DomainKind.Zone),
+            Host = _allowedDomains.GetValueOrDefault(FailureDomainKind.Host) is [var host] ? host : null,
+            Zones = [.. _allowedDomains.GetValueOrDefault(FailureDomainKind.Zone) ?? []],
+            Regions = [.. _allowedDomains.GetValueOrDefault(FailureDomainKind.Region) ?? []],
+            SingleHostConstraint = _colocationEvidence.GetValueOrDefault(FailureDomainKind.Host),
+            SingleZoneConstraint = _colocationEvidence.GetValueOrDefault(FailureDomainKind.Zone),
             Spread = _spread.ToImmutable(),
-            LimitedBy = _limitedBy.ToImmutable(),
+            Restrictions = _restrictions.ToImmutable(),
         };
 
     private void ReadSpread(YamlNode? constraints)
@@ -153,16 +156,16 @@ internal sealed class PlacementReader
         foreach (var constraint in constraints?.Items ?? [])
         {
             var key = constraint["topologyKey"]?.Text;
-            if (Topology.KindOf(key) is not { } kind)
+            if (TopologyLabels.GetDomainKind(key) is not { } kind)
             {
                 _unknowns.Add(
-                    new Unknown("placement", $"the topology key '{key}' of a spread constraint is unknown", constraint.At)
+                    new UnknownFact("placement", $"the topology key '{key}' of a spread constraint is unknown", constraint.At)
                 );
             }
             else if (!LabelSelector.Matches(constraint["labelSelector"], _labels))
             {
                 var reason = $"the spread constraint for '{key}' does not select its own pods";
-                _unknowns.Add(new Unknown("placement", reason, constraint.At));
+                _unknowns.Add(new UnknownFact("placement", reason, constraint.At));
             }
             else
             {
@@ -170,10 +173,10 @@ internal sealed class PlacementReader
                 _spread.Add(
                     new SpreadDeclaration(
                         kind,
-                        constraint["maxSkew"]?.Integer ?? 1,
-                        constraint["minDomains"]?.Integer,
+                        constraint["maxSkew"]?.IntegerValue ?? 1,
+                        constraint["minDomains"]?.IntegerValue,
                         isHard,
-                        Shown(
+                        CreateEvidence(
                             constraint.At,
                             $"topologyKey: {key}, whenUnsatisfiable: {(isHard ? "DoNotSchedule" : "ScheduleAnyway")}"
                         )
@@ -205,14 +208,14 @@ internal sealed class PlacementReader
         foreach (var term in affinity?["requiredDuringSchedulingIgnoredDuringExecution"]?.Items ?? [])
         {
             var key = term["topologyKey"]?.Text;
-            if (SelectsOwnPods(term) && Topology.KindOf(key) is { } kind)
+            if (IsSelfSelecting(term) && TopologyLabels.GetDomainKind(key) is { } kind)
             {
-                _colocated.TryAdd(kind, Shown(term.At, $"podAffinity required, topologyKey: {key}"));
+                _colocationEvidence.TryAdd(kind, CreateEvidence(term.At, $"podAffinity required, topologyKey: {key}"));
             }
         }
     }
 
-    private bool SelectsOwnPods(YamlNode term)
+    private bool IsSelfSelecting(YamlNode term)
     {
         var isOwnNamespace =
             term["namespaces"]?.Items is not { Count: > 0 } named
@@ -225,7 +228,7 @@ internal sealed class PlacementReader
     private void AddAntiAffinity(YamlNode term, bool isHard)
     {
         var key = term["topologyKey"]?.Text;
-        if (SelectsOwnPods(term) && Topology.KindOf(key) is { } kind)
+        if (IsSelfSelecting(term) && TopologyLabels.GetDomainKind(key) is { } kind)
         {
             _spread.Add(
                 new SpreadDeclaration(
@@ -233,7 +236,7 @@ internal sealed class PlacementReader
                     null,
                     null,
                     isHard,
-                    Shown(term.At, $"podAntiAffinity {(isHard ? "required" : "preferred")}, topologyKey: {key}")
+                    CreateEvidence(term.At, $"podAntiAffinity {(isHard ? "required" : "preferred")}, topologyKey: {key}")
                 )
             );
         }
@@ -243,9 +246,9 @@ internal sealed class PlacementReader
     {
         foreach (var pair in selector?.Entries ?? [])
         {
-            if (Topology.KindOf(pair.Key) is { } kind && pair.Value.Text is { } value)
+            if (TopologyLabels.GetDomainKind(pair.Key) is { } kind && pair.Value.Text is { } value)
             {
-                Limit(kind, [value], pair.KeyAt, $"nodeSelector {pair.Key}: {value}");
+                RestrictToDomains(kind, [value], pair.KeyPosition, $"nodeSelector {pair.Key}: {value}");
             }
         }
     }
@@ -254,16 +257,16 @@ internal sealed class PlacementReader
     private void ReadNodeAffinity(YamlNode? required)
     {
         var terms = required?["nodeSelectorTerms"]?.Items ?? [];
-        foreach (var kind in (DomainKind[])[DomainKind.Host, DomainKind.Zone, DomainKind.Region])
+        foreach (var kind in (FailureDomainKind[])[FailureDomainKind.Host, FailureDomainKind.Zone, FailureDomainKind.Region])
         {
-            var limits = terms.Select(t => LimitOf(t, kind)).ToList();
+            var limits = terms.Select(t => GetAllowedDomains(t, kind)).ToList();
             if (limits.Count == 0 || limits.Exists(l => l is null))
             {
                 continue;
             }
 
             var names = limits.SelectMany(l => l!).Distinct(StringComparer.Ordinal).ToList();
-            Limit(
+            RestrictToDomains(
                 kind,
                 names,
                 required!.At,
@@ -272,32 +275,32 @@ internal sealed class PlacementReader
         }
     }
 
-    private static List<string>? LimitOf(YamlNode term, DomainKind kind)
+    private static List<string>? GetAllowedDomains(YamlNode term, FailureDomainKind kind)
     {
-        List<string>? limit = null;
+        List<string>? allowed = null;
         foreach (var expression in (term["matchExpressions"]?.Items ?? []).Concat(term["matchFields"]?.Items ?? []))
         {
             var key = expression["key"]?.Text;
-            var isNodeName = key == "metadata.name" && kind == DomainKind.Host;
-            if ((!isNodeName && Topology.KindOf(key) != kind) || expression["operator"]?.Text != "In")
+            var isNodeName = key == "metadata.name" && kind == FailureDomainKind.Host;
+            if ((!isNodeName && TopologyLabels.GetDomainKind(key) != kind) || expression["operator"]?.Text != "In")
             {
                 continue;
             }
 
             var values = (expression["values"]?.Items ?? []).Select(v => v.Text).OfType<string>();
-            limit = limit is null ? [.. values] : [.. limit.Intersect(values, StringComparer.Ordinal)];
+            allowed = allowed is null ? [.. values] : [.. allowed.Intersect(values, StringComparer.Ordinal)];
         }
 
-        return limit;
+        return allowed;
     }
 
-    private void Limit(DomainKind kind, IEnumerable<string> names, SourcePosition at, string text)
+    private void RestrictToDomains(FailureDomainKind kind, IEnumerable<string> names, SourcePosition at, string text)
     {
-        _limits[kind] = _limits.TryGetValue(kind, out var known)
+        _allowedDomains[kind] = _allowedDomains.TryGetValue(kind, out var known)
             ? [.. known.Intersect(names, StringComparer.Ordinal)]
             : [.. names];
-        _limitedBy.Add(new LimitDeclaration(kind, Shown(at, text)));
+        _restrictions.Add(new PlacementRestriction(kind, CreateEvidence(at, text)));
     }
 
-    private static Evidence Shown(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, text);
+    private static Evidence CreateEvidence(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, text);
 }

@@ -5,10 +5,10 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Finds workloads by the labels of their pods.</summary>
 internal sealed class PodIndex
 {
-    private readonly Dictionary<(string Namespace, string Key, string Value), List<WorkloadReading>> _byLabel = [];
-    private readonly ILookup<string, WorkloadReading> _byNamespace;
+    private readonly Dictionary<(string Namespace, string Key, string Value), List<ParsedWorkload>> _byLabel = [];
+    private readonly ILookup<string, ParsedWorkload> _byNamespace;
 
-    public PodIndex(IReadOnlyList<WorkloadReading> workloads)
+    public PodIndex(IReadOnlyList<ParsedWorkload> workloads)
     {
         _byNamespace = workloads.ToLookup(w => w.Declaration.Scope, StringComparer.Ordinal);
         foreach (var workload in workloads)
@@ -16,7 +16,7 @@ internal sealed class PodIndex
             foreach (var label in workload.Labels?.Entries ?? [])
             {
                 var key = (workload.Declaration.Scope, label.Key, label.Value.Text ?? "");
-                _byLabel.GetOrNew(key).Add(workload);
+                _byLabel.GetOrAddNew(key).Add(workload);
             }
         }
     }
@@ -25,15 +25,15 @@ internal sealed class PodIndex
     public IEnumerable<string> Namespaces => _byNamespace.Select(n => n.Key);
 
     /// <summary>Returns all workloads in a namespace.</summary>
-    public IEnumerable<WorkloadReading> AllOf(string ns) => _byNamespace[ns];
+    public IEnumerable<ParsedWorkload> GetWorkloadsInNamespace(string ns) => _byNamespace[ns];
 
     /// <summary>Returns the workloads in a namespace that match <c>matchLabels</c> and <c>matchExpressions</c>.</summary>
-    public ImmutableArray<WorkloadReading> Matching(string ns, YamlNode selector)
+    public ImmutableArray<ParsedWorkload> FindBySelector(string ns, YamlNode selector)
     {
-        IEnumerable<WorkloadReading> candidates;
+        IEnumerable<ParsedWorkload> candidates;
         if (selector["matchLabels"]?.Entries is { Count: > 0 } labels)
         {
-            candidates = Select(ns, labels);
+            candidates = FindByLabels(ns, labels);
         }
         else if (selector["matchExpressions"]?.Items.FirstOrDefault(e => e["operator"]?.Text == "In") is { } inExpression)
         {
@@ -43,38 +43,38 @@ internal sealed class PodIndex
         }
         else
         {
-            candidates = AllOf(ns);
+            candidates = GetWorkloadsInNamespace(ns);
         }
         return [.. candidates.Where(w => LabelSelector.Matches(selector, w.Labels))];
     }
 
     /// <summary>Returns the workloads in a namespace whose pods have all given labels. An empty list matches nothing.</summary>
-    public ImmutableArray<WorkloadReading> Select(string ns, IReadOnlyList<YamlEntry> selector)
+    public ImmutableArray<ParsedWorkload> FindByLabels(string ns, IReadOnlyList<YamlEntry> selector)
     {
         // Start from the rarest label to minimize the number of comparisons.
-        List<WorkloadReading>? fewest = null;
+        List<ParsedWorkload>? smallestSet = null;
         foreach (var pair in selector)
         {
-            if (!_byLabel.TryGetValue((ns, pair.Key, pair.Value.Text ?? ""), out var carriers))
+            if (!_byLabel.TryGetValue((ns, pair.Key, pair.Value.Text ?? ""), out var labeledWorkloads))
             {
                 return [];
             }
 
-            if (fewest is null || carriers.Count < fewest.Count)
+            if (smallestSet is null || labeledWorkloads.Count < smallestSet.Count)
             {
-                fewest = carriers;
+                smallestSet = labeledWorkloads;
             }
         }
 
-        return fewest is null ? [] : [.. fewest.Where(w => LabelSelector.MatchesMap(selector, w.Labels))];
+        return smallestSet is null ? [] : [.. smallestSet.Where(w => LabelSelector.MatchesMap(selector, w.Labels))];
     }
 
     /// <summary>Returns a workload's declaration, with the IDs of the other workloads that it must not be placed with.</summary>
-    public WorkloadDeclaration WithAvoided(WorkloadReading workload)
+    public WorkloadDeclaration ResolveAntiAffinity(ParsedWorkload workload)
     {
         var declared = workload.Declaration;
         var avoidedIds = workload
-            .Avoids.SelectMany(s => Matching(declared.Scope, s))
+            .AntiAffinitySelectors.SelectMany(s => FindBySelector(declared.Scope, s))
             .Select(w => w.Declaration.Id)
             .Where(id => id != declared.Id)
             .ToImmutableArray();
@@ -85,7 +85,7 @@ internal sealed class PodIndex
 
         return declared with
         {
-            Placement = declared.Placement with { ApartFrom = avoidedIds },
+            Placement = declared.Placement with { AntiAffinityWorkloadIds = avoidedIds },
         };
     }
 }

@@ -6,20 +6,20 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Reads the HTTP paths that a container's probes request, with <c>httpGet</c> or a command such as curl.</summary>
 internal static class ProbeReader
 {
-    private const string Liveness = "livenessProbe";
+    private const string LivenessProbeField = "livenessProbe";
 
-    private static readonly string[] Kinds = [Liveness, "readinessProbe"];
+    private static readonly string[] ProbeFields = [LivenessProbeField, "readinessProbe"];
 
-    public static ImmutableArray<ProbeDeclaration> ProbesOfContainer(YamlNode container)
+    public static ImmutableArray<ProbeDeclaration> ReadProbes(YamlNode container)
     {
         ImmutableArray<ProbeDeclaration> probes = [];
-        foreach (var kind in Kinds)
+        foreach (var kind in ProbeFields)
         {
-            if (container[kind] is { } probe && PathOf(probe) is { } written)
+            if (container[kind] is { } probe && GetRequestPath(probe) is { } written)
             {
-                var path = Redaction.Path("/" + written.Split('?')[0].Trim('/'));
+                var path = Redaction.RedactPath("/" + written.Split('?')[0].Trim('/'));
                 probes = probes.Add(
-                    new(kind == Liveness, path, new Evidence(EvidenceLayer.Manifest, probe.At, $"{kind}: {path}"))
+                    new(kind == LivenessProbeField, path, new Evidence(EvidenceLayer.Manifest, probe.At, $"{kind}: {path}"))
                 );
             }
         }
@@ -27,7 +27,7 @@ internal static class ProbeReader
         return probes;
     }
 
-    private static string? PathOf(YamlNode probe)
+    private static string? GetRequestPath(YamlNode probe)
     {
         if (probe["httpGet"] is { } request)
         {
@@ -37,7 +37,7 @@ internal static class ProbeReader
         // Without --fail, curl succeeds on any status code, so the probe does not depend on the response.
         string[] words =
         [
-            .. (probe.Find("exec", "command")?.Items ?? []).SelectMany(word => CommandWords.Split(word.Text ?? "")),
+            .. (probe.Find("exec", "command")?.Items ?? []).SelectMany(word => CommandLineTokenizer.Split(word.Text ?? "")),
         ];
         if (!words.Any(EnablesFailureOnHttpError))
         {

@@ -5,25 +5,25 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Reads a workload's instance count from the replicas of all its definitions, or from its autoscaler.</summary>
 internal sealed class ScalingReader
 {
-    private const string PausedReplicas = "autoscaling.keda.sh/paused-replicas";
+    private const string PausedReplicasAnnotation = "autoscaling.keda.sh/paused-replicas";
 
-    private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _scalers = [];
+    private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _autoscalersByTarget = [];
 
-    public ScalingReader(ObjectSet objects)
+    public ScalingReader(KubernetesObjectSet objects)
     {
-        foreach (var scaler in objects.OfKind("HorizontalPodAutoscaler").Concat(objects.OfKind("ScaledObject")))
+        foreach (var scaler in objects.GetByKind("HorizontalPodAutoscaler").Concat(objects.GetByKind("ScaledObject")))
         {
             var target = scaler.Spec?["scaleTargetRef"];
             if (target?["name"]?.Text is { } name)
             {
-                _scalers.TryAdd((target["kind"]?.Text ?? "Deployment", scaler.Namespace, name), scaler);
+                _autoscalersByTarget.TryAdd((target["kind"]?.Text ?? "Deployment", scaler.Namespace, name), scaler);
             }
         }
     }
 
     /// <summary>Returns a gap for each autoscaler whose target workload is not declared.</summary>
-    public IEnumerable<Gap> WithoutTarget(ObjectSet objects) =>
-        from pair in _scalers
+    public IEnumerable<Gap> FindMissingTargetGaps(KubernetesObjectSet objects) =>
+        from pair in _autoscalersByTarget
         where objects.Find(pair.Key.Kind, pair.Key.Namespace, pair.Key.Name) is null
         let scaler = pair.Value
         select new Gap(
@@ -33,33 +33,39 @@ internal sealed class ScalingReader
         )
         {
             Subject = GapSubject.ScaleTarget,
-            Scale = SharedName.OfScale(pair.Key.Kind, pair.Key.Name, pair.Key.Namespace, scaler.Id, scaler.ToEvidence()) with
+            ProvidedScale = SharedName.CreateForScale(
+                pair.Key.Kind,
+                pair.Key.Name,
+                pair.Key.Namespace,
+                scaler.Id,
+                scaler.ToEvidence()
+            ) with
             {
-                Instances = Scaled(scaler).Instances,
+                Instances = GetAutoscaledInstanceCount(scaler).Instances,
             },
         };
 
     /// <returns>The instance count and the location that declares it.</returns>
-    public (Count Instances, Evidence At) InstancesOfWorkload(KubernetesObject workload)
+    public (Count Instances, Evidence At) GetInstanceCount(KubernetesObject workload)
     {
-        var declared = Declared(workload);
+        var declared = GetDeclaredInstanceCount(workload);
         return
             declared.Instances.Max != 0
-            && _scalers.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler)
-            ? Scaled(scaler)
+            && _autoscalersByTarget.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler)
+            ? GetAutoscaledInstanceCount(scaler)
             : declared;
     }
 
     /// <summary>Returns the CPU target of the workload's autoscaler, or null if it has no autoscaler.</summary>
-    public ScalingDeclaration? TargetOf(KubernetesObject workload)
+    public ScalingDeclaration? GetScalingTarget(KubernetesObject workload)
     {
-        if (!_scalers.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler))
+        if (!_autoscalersByTarget.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler))
         {
             return null;
         }
 
         // Which of several definitions is deployed is not known.
-        var target = ScalingTarget.TargetOfScaler(scaler);
+        var target = ScalingTargetReader.ReadTarget(scaler);
         return workload.Variants.Count > 0
             ? new ScalingDeclaration
             {
@@ -71,12 +77,17 @@ internal sealed class ScalingReader
 
     /// <summary>Returns the location of a definition of the workload that has 0 replicas; null if there is none.</summary>
     public static SourcePosition? FindStoppedDefinition(KubernetesObject workload) =>
-        workload.Variants.Prepend(workload).Select(ReplicasOf).Where(r => r.Count.Max == 0).Select(r => r.At.At).FirstOrDefault();
+        workload
+            .Variants.Prepend(workload)
+            .Select(ReadReplicas)
+            .Where(r => r.Count.Max == 0)
+            .Select(r => r.At.At)
+            .FirstOrDefault();
 
-    private static (Count Instances, Evidence At) Declared(KubernetesObject workload)
+    private static (Count Instances, Evidence At) GetDeclaredInstanceCount(KubernetesObject workload)
     {
-        var first = ReplicasOf(workload);
-        var all = workload.Variants.Select(ReplicasOf).Prepend(first).ToList();
+        var first = ReadReplicas(workload);
+        var all = workload.Variants.Select(ReadReplicas).Prepend(first).ToList();
         var counts = all.ConvertAll(c => c.Count);
         if (counts.Find(c => c.Min is null) is { } unknown)
         {
@@ -88,22 +99,24 @@ internal sealed class ScalingReader
         var (min, max) = running.Count == 0 ? (0, 0) : (running.Min(), running.Max());
         if (min == max)
         {
-            return (Count.Exactly(min), first.At);
+            return (Count.FromExact(min), first.At);
         }
 
         // The deployed definition is unknown, so a minimum of one instance must not be reported as certain.
-        return (new Count(min > 1 ? min : null, max, Differing(all)), first.At);
+        return (new Count(min > 1 ? min : null, max, DescribeConflictingDefinitions(all)), first.At);
     }
 
-    private static string Differing(List<(Count Count, Evidence At)> definitions)
+    private static string DescribeConflictingDefinitions(List<(Count Count, Evidence At)> definitions)
     {
-        const int Shown = 4;
+        const int MaxListedDefinitions = 4;
         var times = definitions.Count == 2 ? "twice" : $"{definitions.Count} times";
-        var said = definitions.Take(Shown).Select(d => $"{d.At.At.Path}:{d.At.At.Line} sets {d.Count.Min}");
-        return $"defined {times}: {string.Join(", ", said)}{(definitions.Count > Shown ? ", …" : "")}";
+        var descriptions = definitions
+            .Take(MaxListedDefinitions)
+            .Select(d => $"{d.At.At.Path}:{d.At.At.Line} sets {d.Count.Min}");
+        return $"defined {times}: {string.Join(", ", descriptions)}{(definitions.Count > MaxListedDefinitions ? ", …" : "")}";
     }
 
-    private static (Count Count, Evidence At) ReplicasOf(KubernetesObject workload)
+    private static (Count Count, Evidence At) ReadReplicas(KubernetesObject workload)
     {
         var node = workload.Kind switch
         {
@@ -113,20 +126,20 @@ internal sealed class ScalingReader
         };
         if (workload.Kind is "Pod" || node is null or { IsNull: true })
         {
-            return (Count.Exactly(1), workload.ToEvidence());
+            return (Count.FromExact(1), workload.ToEvidence());
         }
 
         var field = workload.Kind is "Job" or "CronJob" ? "parallelism" : "replicas";
-        if (node.Integer is >= 0 and var replicas)
+        if (node.IntegerValue is >= 0 and var replicas)
         {
-            return (Count.Exactly(replicas), new Evidence(EvidenceLayer.Manifest, node.At, $"{field}: {node.Integer}"));
+            return (Count.FromExact(replicas), new Evidence(EvidenceLayer.Manifest, node.At, $"{field}: {node.IntegerValue}"));
         }
 
-        var unknownCount = EvaluatedScalar.OpenCount(node) ?? Count.Unknown($"'{field}' is not a number");
+        var unknownCount = EvaluatedScalar.GetUnknownInstanceCount(node) ?? Count.CreateUnknown($"'{field}' is not a number");
         return (unknownCount, new Evidence(EvidenceLayer.Manifest, node.At, field));
     }
 
-    private static (Count Instances, Evidence At) Scaled(KubernetesObject scaler)
+    private static (Count Instances, Evidence At) GetAutoscaledInstanceCount(KubernetesObject scaler)
     {
         var isKeda = scaler.Kind == "ScaledObject";
         var minNode = scaler.Spec?[isKeda ? "minReplicaCount" : "minReplicas"];
@@ -135,29 +148,32 @@ internal sealed class ScalingReader
         // KEDA holds a paused workload at the count in this annotation.
         if (
             isKeda
-            && scaler.Node.Find("metadata", "annotations", PausedReplicas) is { } paused
-            && int.TryParse(paused.Text, out var held)
-            && held >= 0
+            && scaler.Node.Find("metadata", "annotations", PausedReplicasAnnotation) is { } paused
+            && int.TryParse(paused.Text, out var pausedCount)
+            && pausedCount >= 0
         )
         {
-            return (Count.Exactly(held), new Evidence(EvidenceLayer.Manifest, paused.At, $"{PausedReplicas}: {held}"));
+            return (
+                Count.FromExact(pausedCount),
+                new Evidence(EvidenceLayer.Manifest, paused.At, $"{PausedReplicasAnnotation}: {pausedCount}")
+            );
         }
 
-        if (EvaluatedScalar.OpenCount(minNode) is { } open)
+        if (EvaluatedScalar.GetUnknownInstanceCount(minNode) is { } unresolvedCount)
         {
-            return (open with { Max = null }, scaler.ToEvidence());
+            return (unresolvedCount with { Max = null }, scaler.ToEvidence());
         }
 
         // A workload that is scaled to zero starts again on the first request, so the effective minimum is one instance.
-        var min = Math.Max(1, minNode?.Integer ?? 1);
-        var max = Math.Max(min, maxNode?.Integer ?? (isKeda ? 100 : min));
-        var at = minNode is { Integer: not null }
+        var min = Math.Max(1, minNode?.IntegerValue ?? 1);
+        var max = Math.Max(min, maxNode?.IntegerValue ?? (isKeda ? 100 : min));
+        var at = minNode is { IntegerValue: not null }
             ? new Evidence(EvidenceLayer.Manifest, minNode.At, $"{scaler.Kind} {scaler.Name}, minimum {min}")
             : scaler.ToEvidence();
         return (
             min == max
-                ? Count.Exactly(min)
-                : Count.Between(min, max, $"{scaler.Kind} '{scaler.Name}' scales from {min} to {max}"),
+                ? Count.FromExact(min)
+                : Count.FromRange(min, max, $"{scaler.Kind} '{scaler.Name}' scales from {min} to {max}"),
             at
         );
     }

@@ -9,23 +9,23 @@ namespace Spof.Manifests.Kubernetes;
 internal static class SiblingSystems
 {
     /// <summary>Returns a function that maps a path to its system's root-relative folder, or to "" if it has none.</summary>
-    public static Func<string, string> Among(IEnumerable<ManifestFile> files)
+    public static Func<string, string> CreateFolderResolver(IEnumerable<ManifestFile> files)
     {
-        var folders = Folders(files);
-        return path => FolderOf(path, folders);
+        var folders = FindSystemFolders(files);
+        return path => FindContainingFolder(path, folders);
     }
 
-    private static HashSet<string> Folders(IEnumerable<ManifestFile> files)
+    private static HashSet<string> FindSystemFolders(IEnumerable<ManifestFile> files)
     {
         var folders = new HashSet<string>(StringComparer.Ordinal);
-        var firsts = new Dictionary<(string, string?, string), string>();
+        var firstPathByWorkload = new Dictionary<(string, string?, string), string>();
         foreach (var file in files)
         {
             foreach (var document in file.Yaml.Documents)
             {
                 if (
                     document["kind"]?.Text is not { } kind
-                    || !ObjectReader.IsController(kind)
+                    || !KubernetesObjectReader.IsControllerKind(kind)
                     || document.Find("metadata", "name")?.Text is not { } name
                 )
                 {
@@ -33,7 +33,10 @@ internal static class SiblingSystems
                 }
 
                 var key = (kind, document.Find("metadata", "namespace")?.Text, name);
-                if (!firsts.TryAdd(key, file.Path) && Siblings(firsts[key], file.Path) is var (one, other))
+                if (
+                    !firstPathByWorkload.TryAdd(key, file.Path)
+                    && FindSiblingFolders(firstPathByWorkload[key], file.Path) is var (one, other)
+                )
                 {
                     folders.Add(one);
                     folders.Add(other);
@@ -45,21 +48,24 @@ internal static class SiblingSystems
     }
 
     /// <summary>Returns the two sibling folders if the directories of the paths differ in only one parent folder.</summary>
-    private static (string One, string Other)? Siblings(string a, string b)
+    private static (string One, string Other)? FindSiblingFolders(string a, string b)
     {
-        var (inA, inB) = (a.Split('/')[..^1], b.Split('/')[..^1]);
-        var at = 0;
-        while (at < inA.Length && at < inB.Length && inA[at] == inB[at])
+        var (foldersA, foldersB) = (a.Split('/')[..^1], b.Split('/')[..^1]);
+        var index = 0;
+        while (index < foldersA.Length && index < foldersB.Length && foldersA[index] == foldersB[index])
         {
-            at++;
+            index++;
         }
 
-        return at + 1 < inA.Length && at < inB.Length && inA.AsSpan(at + 1).SequenceEqual(inB.AsSpan(at + 1))
-            ? (string.Join('/', inA[..(at + 1)]), string.Join('/', inB[..(at + 1)]))
+        return
+            index + 1 < foldersA.Length
+            && index < foldersB.Length
+            && foldersA.AsSpan(index + 1).SequenceEqual(foldersB.AsSpan(index + 1))
+            ? (string.Join('/', foldersA[..(index + 1)]), string.Join('/', foldersB[..(index + 1)]))
             : null;
     }
 
-    private static string FolderOf(string path, HashSet<string> folders)
+    private static string FindContainingFolder(string path, HashSet<string> folders)
     {
         for (var slash = path.LastIndexOf('/'); slash > 0; slash = path.LastIndexOf('/', slash - 1))
         {

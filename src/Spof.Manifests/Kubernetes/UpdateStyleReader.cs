@@ -7,20 +7,21 @@ internal static class UpdateStyleReader
 {
     /// <param name="workload">The workload.</param>
     /// <param name="instances">The number of running instances.</param>
-    public static UpdateStyle StyleOfWorkload(KubernetesObject workload, Count instances)
+    public static UpdateStyle ReadUpdateStyle(KubernetesObject workload, Count instances)
     {
         var spec = workload.Spec;
         return workload.Kind switch
         {
-            "Deployment" => spec.Strategy("strategy") switch
+            "Deployment" => spec.GetStrategyType("strategy") switch
             {
                 "Recreate" => UpdateStyle.AllAtOnce,
-                _ when StopsAll(spec?.Find("strategy", "rollingUpdate", "maxUnavailable"), instances) => UpdateStyle.AllAtOnce,
+                _ when AllowsAllInstancesUnavailable(spec?.Find("strategy", "rollingUpdate", "maxUnavailable"), instances) =>
+                    UpdateStyle.AllAtOnce,
                 _ => UpdateStyle.Rolling,
             },
-            "DeploymentConfig" => spec.Strategy("strategy") == "Recreate" ? UpdateStyle.AllAtOnce : UpdateStyle.Rolling,
-            "StatefulSet" => spec.Strategy("updateStrategy") == "OnDelete" ? UpdateStyle.Manual : UpdateStyle.Rolling,
-            "DaemonSet" => spec.Strategy("updateStrategy") switch
+            "DeploymentConfig" => spec.GetStrategyType("strategy") == "Recreate" ? UpdateStyle.AllAtOnce : UpdateStyle.Rolling,
+            "StatefulSet" => spec.GetStrategyType("updateStrategy") == "OnDelete" ? UpdateStyle.Manual : UpdateStyle.Rolling,
+            "DaemonSet" => spec.GetStrategyType("updateStrategy") switch
             {
                 "OnDelete" => UpdateStyle.Manual,
                 _ when spec?.Find("updateStrategy", "rollingUpdate", "maxUnavailable")?.Text == "100%" => UpdateStyle.AllAtOnce,
@@ -33,7 +34,7 @@ internal static class UpdateStyleReader
     }
 
     /// <summary>Returns the setting that selects the update strategy, or null if the workload uses the default.</summary>
-    public static Evidence? At(KubernetesObject workload)
+    public static Evidence? FindStrategyEvidence(KubernetesObject workload)
     {
         var setting = workload.Spec?.Find("strategy", "rollingUpdate", "maxUnavailable")
             ?? workload.Spec?.Find("strategy", "type")
@@ -48,10 +49,10 @@ internal static class UpdateStyleReader
         return new Evidence(EvidenceLayer.Manifest, setting.At, $"{field}: {text}");
     }
 
-    private static string? Strategy(this YamlNode? spec, string field) => spec?[field]?["type"]?.Text;
+    private static string? GetStrategyType(this YamlNode? spec, string field) => spec?[field]?["type"]?.Text;
 
     // Percentages of maxUnavailable are rounded down.
-    private static bool StopsAll(YamlNode? maxUnavailable, Count instances)
+    private static bool AllowsAllInstancesUnavailable(YamlNode? maxUnavailable, Count instances)
     {
         if (maxUnavailable?.Text is not { } text || instances.Min is not { } count)
         {
@@ -60,7 +61,7 @@ internal static class UpdateStyleReader
 
         if (!text.EndsWith('%'))
         {
-            return maxUnavailable.Integer >= count;
+            return maxUnavailable.IntegerValue >= count;
         }
 
         return int.TryParse(text.AsSpan(0, text.Length - 1), NumberStyles.None, CultureInfo.InvariantCulture, out var percent)

@@ -1,7 +1,7 @@
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Reads what a pod's volumes depend on: the pod, one host, the storage class, or configuration objects.</summary>
-internal sealed class VolumeReader(ObjectSet objects)
+internal sealed class VolumeReader(KubernetesObjectSet objects)
 {
     private static readonly HashSet<string> HostBoundProvisioners = new(StringComparer.Ordinal)
     {
@@ -22,7 +22,7 @@ internal sealed class VolumeReader(ObjectSet objects)
         var mounts = (podSpec["containers"]?.Items ?? [])
             .SelectMany(c => c["volumeMounts"]?.Items ?? [])
             .ToLookup(m => m["name"]?.Text);
-        var taken = new HashSet<string>(StringComparer.Ordinal);
+        var claimTemplateNames = new HashSet<string>(StringComparer.Ordinal);
 
         // A claim template overrides a volume of the same name.
         foreach (var template in claimTemplates?.Items ?? [])
@@ -32,11 +32,15 @@ internal sealed class VolumeReader(ObjectSet objects)
                 continue;
             }
 
-            taken.Add(name);
+            claimTemplateNames.Add(name);
             volumes.Add(
-                new VolumeDeclaration(name, KindOfClaim(template["spec"], null), Shown(at.At, $"volumeClaimTemplate {name}"))
+                new VolumeDeclaration(
+                    name,
+                    GetClaimKind(template["spec"], null),
+                    CreateEvidence(at.At, $"volumeClaimTemplate {name}")
+                )
                 {
-                    MountPath = MountPathOf(name),
+                    MountPath = GetMountPath(name),
                     IsPerInstance = true,
                 }
             );
@@ -44,15 +48,19 @@ internal sealed class VolumeReader(ObjectSet objects)
 
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
         {
-            if (volume["name"]?.Text is { } name && !taken.Contains(name) && Declaration(ns, name, volume) is { } declared)
+            if (
+                volume["name"]?.Text is { } name
+                && !claimTemplateNames.Contains(name)
+                && ReadVolume(ns, name, volume) is { } declared
+            )
             {
-                volumes.Add(declared with { MountPath = MountPathOf(name) });
+                volumes.Add(declared with { MountPath = GetMountPath(name) });
             }
         }
 
         return volumes;
 
-        string? MountPathOf(string name) =>
+        string? GetMountPath(string name) =>
             mounts[name].ToArray() switch
             {
                 [var only] => only["mountPath"]?.Text,
@@ -65,7 +73,7 @@ internal sealed class VolumeReader(ObjectSet objects)
     /// Returns a shared ReadWriteOnce claim, which forces all instances onto the one host that attaches it, or null if there
     /// is none.
     /// </summary>
-    public Evidence? OneHost(string ns, YamlNode podSpec)
+    public Evidence? FindSingleHostClaim(string ns, YamlNode podSpec)
     {
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
         {
@@ -76,7 +84,7 @@ internal sealed class VolumeReader(ObjectSet objects)
                 && modes.All(m => m.Text is "ReadWriteOnce" or "ReadWriteOncePod")
             )
             {
-                return Shown(at.At, $"PersistentVolumeClaim {name}, accessModes: {modes[0].Text}");
+                return CreateEvidence(at.At, $"PersistentVolumeClaim {name}, accessModes: {modes[0].Text}");
             }
         }
 
@@ -87,7 +95,7 @@ internal sealed class VolumeReader(ObjectSet objects)
     /// Determines how a pod is rescheduled when its node fails. Bare pods, DaemonSet pods and pods with a host-local claim are
     /// not rescheduled. A StatefulSet pod is not replaced while its node may still be running it.
     /// </summary>
-    public Relocation RelocationOf(KubernetesObject source, YamlNode podSpec)
+    public RelocationPolicy GetRelocation(KubernetesObject source, YamlNode podSpec)
     {
         var templates = source.Spec?["volumeClaimTemplates"]?.Items.Select(t => (Spec: t["spec"], Claim: (KubernetesObject?)null))
             ?? [];
@@ -97,49 +105,50 @@ internal sealed class VolumeReader(ObjectSet objects)
             .Select(name => objects.Find("PersistentVolumeClaim", source.Namespace, name))
             .Select(claim => (claim?.Spec, Claim: claim));
         (YamlNode? Spec, KubernetesObject? Claim)[] all = [.. templates, .. claims];
-        if (source.Kind is "Pod" or "DaemonSet" || all.Any(c => KindOfClaim(c.Spec, c.Claim) == VolumeKind.Host))
+        if (source.Kind is "Pod" or "DaemonSet" || all.Any(c => GetClaimKind(c.Spec, c.Claim) == VolumeKind.Host))
         {
-            return Relocation.None;
+            return RelocationPolicy.None;
         }
 
         if (source.Kind == "StatefulSet")
         {
-            return Relocation.OnceHostIsGone;
+            return RelocationPolicy.OnceHostIsGone;
         }
 
-        return all.Any(c => !IsForManyHosts(c.Spec)) ? Relocation.WithVolume : Relocation.Elsewhere;
+        return all.Any(c => !AllowsMultipleHosts(c.Spec)) ? RelocationPolicy.WithVolume : RelocationPolicy.Elsewhere;
     }
 
-    private static bool IsForManyHosts(YamlNode? claim) =>
+    private static bool AllowsMultipleHosts(YamlNode? claim) =>
         claim?["accessModes"]?.Items.Any(m => m.Text is "ReadWriteMany" or "ReadOnlyMany") == true;
 
-    private VolumeDeclaration? Declaration(string ns, string name, YamlNode volume)
+    private VolumeDeclaration? ReadVolume(string ns, string name, YamlNode volume)
     {
         var source = volume.Entries.FirstOrDefault(e => e.Key != "name");
         switch (source.Key)
         {
             case null:
-                return new VolumeDeclaration(name, VolumeKind.Ephemeral, Shown(volume.At, $"volume {name}"));
+                return new VolumeDeclaration(name, VolumeKind.Ephemeral, CreateEvidence(volume.At, $"volume {name}"));
             case "emptyDir" or "ephemeral":
-                return Declared(VolumeKind.Ephemeral);
+                return CreateDeclaration(VolumeKind.Ephemeral);
             case "hostPath" or "local":
-                return Declared(VolumeKind.Host) with { IsPerInstance = true };
+                return CreateDeclaration(VolumeKind.Host) with { IsPerInstance = true };
             case "configMap" or "secret" or "projected" or "downwardAPI" or "image":
-                return Declared(VolumeKind.Configuration);
+                return CreateDeclaration(VolumeKind.Configuration);
             case "persistentVolumeClaim":
                 var claim = source.Value["claimName"]?.Text ?? name;
                 var found = objects.Find("PersistentVolumeClaim", ns, claim);
-                var at = Shown(source.KeyAt, $"persistentVolumeClaim {claim}");
-                return new VolumeDeclaration(claim, found is null ? VolumeKind.Claim : KindOfClaim(found.Spec, found), at);
+                var at = CreateEvidence(source.KeyPosition, $"persistentVolumeClaim {claim}");
+                return new VolumeDeclaration(claim, found is null ? VolumeKind.Claim : GetClaimKind(found.Spec, found), at);
             default:
-                return Declared(VolumeKind.Claim);
+                return CreateDeclaration(VolumeKind.Claim);
         }
 
-        VolumeDeclaration Declared(VolumeKind kind) => new(name, kind, Shown(source.KeyAt, $"{source.Key} volume {name}"));
+        VolumeDeclaration CreateDeclaration(VolumeKind kind) =>
+            new(name, kind, CreateEvidence(source.KeyPosition, $"{source.Key} volume {name}"));
     }
 
     // A claim binds to the volume it names or to a volume of its class. It is host-local only if all candidates are.
-    private VolumeKind KindOfClaim(YamlNode? spec, KubernetesObject? claim)
+    private VolumeKind GetClaimKind(YamlNode? spec, KubernetesObject? claim)
     {
         var storageClass = spec?["storageClassName"]?.Text;
         if (
@@ -147,7 +156,7 @@ internal sealed class VolumeReader(ObjectSet objects)
             && objects.Find("PersistentVolume", "", volumeName) is { } bound
         )
         {
-            return IsOnHost(bound) ? VolumeKind.Host : VolumeKind.Claim;
+            return IsHostLocal(bound) ? VolumeKind.Host : VolumeKind.Claim;
         }
 
         if (
@@ -159,19 +168,19 @@ internal sealed class VolumeReader(ObjectSet objects)
             return VolumeKind.Host;
         }
 
-        var candidates = objects.OfKind("PersistentVolume").Where(v => MayBind(v, storageClass, claim)).ToList();
-        return candidates.Count > 0 && candidates.TrueForAll(IsOnHost) ? VolumeKind.Host : VolumeKind.Claim;
+        var candidates = objects.GetByKind("PersistentVolume").Where(v => CanBindToClaim(v, storageClass, claim)).ToList();
+        return candidates.Count > 0 && candidates.TrueForAll(IsHostLocal) ? VolumeKind.Host : VolumeKind.Claim;
     }
 
-    private static bool MayBind(KubernetesObject volume, string? storageClass, KubernetesObject? claim) =>
+    private static bool CanBindToClaim(KubernetesObject volume, string? storageClass, KubernetesObject? claim) =>
         volume.Spec?["claimRef"] is { } reference
             ? claim is not null
                 && reference["name"]?.Text == claim.Name
                 && (reference["namespace"]?.Text ?? "default") == claim.Namespace
             : storageClass is not null && (volume.Spec?["storageClassName"]?.Text ?? "") == storageClass;
 
-    private static bool IsOnHost(KubernetesObject volume) =>
+    private static bool IsHostLocal(KubernetesObject volume) =>
         volume.Spec?["hostPath"] is not null || volume.Spec?["local"] is not null;
 
-    private static Evidence Shown(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, text);
+    private static Evidence CreateEvidence(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, text);
 }

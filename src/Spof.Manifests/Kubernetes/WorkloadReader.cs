@@ -7,20 +7,24 @@ namespace Spof.Manifests.Kubernetes;
 /// <param name="Declaration">The workload in the model. Replication is determined after all workloads are read.</param>
 /// <param name="Labels">The labels of its pods.</param>
 /// <param name="Containers">The containers of its pods.</param>
-internal sealed record WorkloadReading(
+internal sealed record ParsedWorkload(
     WorkloadDeclaration Declaration,
     YamlNode? Labels,
-    IReadOnlyList<ContainerReading> Containers
+    IReadOnlyList<ParsedContainer> Containers
 )
 {
     /// <summary>Gets the selectors of the pods that must not share a host with this workload's pods.</summary>
-    public IReadOnlyList<YamlNode> Avoids { get; init; } = [];
+    public IReadOnlyList<YamlNode> AntiAffinitySelectors { get; init; } = [];
 }
 
 /// <summary>Reads all Kubernetes objects that run pods.</summary>
-internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues configuration, Scanning.ManifestReading reading)
+internal sealed class WorkloadReader(
+    KubernetesObjectSet objects,
+    ConfigurationValueLookup configuration,
+    Scanning.ManifestScanContext reading
+)
 {
-    private static readonly string[] Kinds =
+    private static readonly string[] WorkloadKinds =
     [
         "Deployment",
         "StatefulSet",
@@ -36,41 +40,42 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
 
     private readonly ContainerReader _containers = new(objects, configuration, reading.Environment);
     private readonly VolumeReader _volumes = new(objects);
-    private readonly DisruptionBudgets _budgets = new(objects);
+    private readonly PodDisruptionBudgetIndex _disruptionBudgets = new(objects);
     private readonly ScalingReader _scaling = new(objects);
 
     /// <returns>The running workloads, and a gap for each workload that is stopped or cannot be read.</returns>
-    public (IReadOnlyList<WorkloadReading> Workloads, IReadOnlyList<Gap> Gaps) Read()
+    public (IReadOnlyList<ParsedWorkload> Workloads, IReadOnlyList<Gap> Gaps) Read()
     {
-        var workloads = new List<WorkloadReading>();
-        var gaps = new List<Gap>(_scaling.WithoutTarget(objects));
-        var replaced = objects.OfKind("Rollout").Select(ReferenceOf).OfType<KubernetesObject>().ToHashSet();
-        objects.ReadEach(Kinds.SelectMany(objects.OfKind).Where(s => !replaced.Contains(s)), source =>
+        var workloads = new List<ParsedWorkload>();
+        var gaps = new List<Gap>(_scaling.FindMissingTargetGaps(objects));
+        var replaced = objects.GetByKind("Rollout").Select(FindReferencedWorkload).OfType<KubernetesObject>().ToHashSet();
+        objects.ReadEach(WorkloadKinds.SelectMany(objects.GetByKind).Where(s => !replaced.Contains(s)), source =>
         {
             var subject = $"{source.Kind} '{source.Name}'";
-            if (PodOf(source).Spec?["containers"]?.Items is not { Count: > 0 })
+            if (GetPodTemplate(source).Spec?["containers"]?.Items is not { Count: > 0 })
             {
                 gaps.Add(new Gap(source.At, $"{subject} has no pod template with containers and is not read.", GapKind.Note));
             }
-            else if (FindStop(source) is var (state, at))
+            else if (FindStoppedState(source) is var (state, at))
             {
                 gaps.Add(new StoppedWorkload(source.Id, state).ToGap(at, subject));
             }
             else
             {
-                workloads.Add(Workload(source));
+                workloads.Add(ReadWorkload(source));
             }
         });
 
-        gaps.AddRange(workloads.SelectMany(MissingConfiguration));
-        return (DisruptionBudgets.WithSharedBudgets(workloads), gaps);
+        gaps.AddRange(workloads.SelectMany(FindMissingConfigurationGaps));
+        return (PodDisruptionBudgetIndex.ApplySharedBudgets(workloads), gaps);
     }
 
     // Secrets are normally kept outside the repository. A missing proxy configuration is reported with the proxy's routes.
-    private static IEnumerable<Gap> MissingConfiguration(WorkloadReading workload) =>
+    private static IEnumerable<Gap> FindMissingConfigurationGaps(ParsedWorkload workload) =>
         from container in workload.Containers
-        from mount in container.Missing
-        where !mount.IsSecret && (container.Declaration.IsInit || !ProxyConfigurationPath.IsAt(mount.Path))
+        from mount in container.MissingFiles
+        where
+            !mount.IsSecret && (container.Declaration.IsInitContainer || !ProxyConfigurationPath.IsConfigurationPath(mount.Path))
         select new Gap(
             mount.At,
             $"{workload.Declaration.SourceKind} '{workload.Declaration.Name}' mounts '{mount.Path}', which is not in the scanned files: {mount.Reason}.",
@@ -78,59 +83,62 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         );
 
     /// <summary>Returns how and where the workload is turned off; null if it runs.</summary>
-    private (string State, SourcePosition At)? FindStop(KubernetesObject source)
+    private (string State, SourcePosition At)? FindStoppedState(KubernetesObject source)
     {
-        if (source.Kind != "DaemonSet" && _scaling.InstancesOfWorkload(source) is { Instances.Max: 0, At.At: var at })
+        if (source.Kind != "DaemonSet" && _scaling.GetInstanceCount(source) is { Instances.Max: 0, At.At: var at })
         {
             return (StoppedWorkload.NoReplicas, at);
         }
 
-        return source.Kind is "CronJob" or "Job" && source.Spec?["suspend"] is { Boolean: true } suspend
+        return source.Kind is "CronJob" or "Job" && source.Spec?["suspend"] is { BooleanValue: true } suspend
             ? ("is suspended", suspend.At)
             : null;
     }
 
-    private WorkloadReading Workload(KubernetesObject source)
+    private ParsedWorkload ReadWorkload(KubernetesObject source)
     {
-        var (metadata, podSpec) = PodOf(source);
+        var (metadata, podSpec) = GetPodTemplate(source);
         var labels = metadata?["labels"];
         var (instances, instancesAt) =
             source.Kind == "DaemonSet"
                 ? (
-                    Count.Unknown("a DaemonSet runs one instance on each node, and the number of nodes is unknown"),
+                    Count.CreateUnknown("a DaemonSet runs one instance on each node, and the number of nodes is unknown"),
                     source.ToEvidence()
                 )
-                : _scaling.InstancesOfWorkload(source);
+                : _scaling.GetInstanceCount(source);
         var containers = _containers.Read(source, instances, podSpec!);
         var (placement, placementUnknowns) = PlacementReader.Read(source.Namespace, labels, podSpec!);
         if (source.Kind == "DaemonSet")
         {
-            var oneOnEach = new SpreadDeclaration(DomainKind.Host, null, null, IsHard: true, source.ToEvidence());
-            placement = placement with { Spread = placement.Spread.Add(oneOnEach) };
+            var onePerHost = new SpreadDeclaration(FailureDomainKind.Host, null, null, IsHard: true, source.ToEvidence());
+            placement = placement with { Spread = placement.Spread.Add(onePerHost) };
         }
 
         // With both a single-host volume and hard anti-affinity, not all instances can start. That case is not modeled here.
-        if (instances.Max is null or > 1 && !placement.Spread.Any(s => s is { Kind: DomainKind.Host, IsHard: true }))
+        if (instances.Max is null or > 1 && !placement.Spread.Any(s => s is { Kind: FailureDomainKind.Host, IsHard: true }))
         {
-            placement = placement with { OneHost = placement.OneHost ?? _volumes.OneHost(source.Namespace, podSpec!) };
+            placement = placement with
+            {
+                SingleHostConstraint = placement.SingleHostConstraint ?? _volumes.FindSingleHostClaim(source.Namespace, podSpec!),
+            };
         }
 
         var unknowns = containers.SelectMany(c => c.Unknowns).Concat(placementUnknowns).ToList();
         if (ScalingReader.FindStoppedDefinition(source) is { } stopped)
         {
             unknowns.Add(
-                new Unknown(
-                    Unknown.Running,
+                new UnknownFact(
+                    UnknownFact.RunningSubject,
                     $"it has {source.Variants.Count + 1} definitions, and the one in {stopped.Path} has 0 replicas",
                     stopped
                 )
             );
         }
 
-        if (source.Spec?["paused"]?.Boolean == true)
+        if (source.Spec?["paused"]?.BooleanValue == true)
         {
             unknowns.Add(
-                new Unknown("update", "the workload is paused: a new version is not rolled out", source.Spec["paused"]!.At)
+                new UnknownFact("update", "the workload is paused: a new version is not rolled out", source.Spec["paused"]!.At)
             );
         }
 
@@ -148,18 +156,18 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             },
             Instances = instances,
             InstancesAt = instancesAt,
-            Scaling = _scaling.TargetOf(source),
+            Scaling = _scaling.GetScalingTarget(source),
             Containers = [.. containers.Select(c => c.Declaration)],
             Placement = placement,
-            Update = UpdateStyleReader.StyleOfWorkload(source, instances),
-            UpdateAt = UpdateStyleReader.At(source),
-            Repair = RepairOf(podSpec!),
-            Relocation = _volumes.RelocationOf(source, podSpec!),
+            Update = UpdateStyleReader.ReadUpdateStyle(source, instances),
+            UpdateAt = UpdateStyleReader.FindStrategyEvidence(source),
+            Repair = ReadRestartPolicy(podSpec!),
+            Relocation = _volumes.GetRelocation(source, podSpec!),
             Volumes = [.. _volumes.Read(source.Namespace, podSpec!, source.Spec?["volumeClaimTemplates"])],
-            Configuration = [.. ConfigurationObjects.ObjectsUsedByPod(source.Namespace, podSpec!)],
+            Configuration = [.. PodObjectReferences.GetUsedConfiguration(source.Namespace, podSpec!)],
             RequiredObjects =
             [
-                .. ConfigurationObjects.GetRequiredObjects(
+                .. PodObjectReferences.GetRequiredObjects(
                     source.Namespace,
                     podSpec!,
                     objects,
@@ -167,44 +175,50 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
                     source.Spec?["volumeClaimTemplates"]
                 ),
             ],
-            DisruptionBudget = _budgets.BudgetForPods(source.Namespace, labels),
-            Dapr = DaprSidecars.OfPod(source, metadata?["annotations"], objects, configuration),
+            DisruptionBudget = _disruptionBudgets.FindBudget(source.Namespace, labels),
+            Dapr = DaprSidecarDetector.FindPodSidecar(source, metadata?["annotations"], objects, configuration),
             At = source.ToEvidence(),
             Variants = [.. source.Variants.Select(v => v.ToEvidence())],
             Unknowns = [.. unknowns],
         };
-        return new WorkloadReading(
-            Clouds.WorkloadChecks.OfKubernetes(DaprSidecars.Recognise(declaration), source.Node, podSpec!, objects, reading),
+        return new ParsedWorkload(
+            Clouds.WorkloadCheckRunner.AddKubernetesChecks(
+                DaprSidecarDetector.ClassifyControlPlaneWorkload(declaration),
+                source.Node,
+                podSpec!,
+                objects,
+                reading
+            ),
             labels,
             containers
         )
         {
-            Avoids = PlacementReader.AvoidedPods(podSpec!),
+            AntiAffinitySelectors = PlacementReader.GetAntiAffinitySelectors(podSpec!),
         };
     }
 
     /// <summary>Reads <c>restartPolicy</c>. Only bare pods and jobs can specify a value other than Always.</summary>
-    private static SelfRepair RepairOf(YamlNode podSpec) =>
+    private static SelfHealingPolicy ReadRestartPolicy(YamlNode podSpec) =>
         podSpec["restartPolicy"]?.Text switch
         {
-            "Never" => SelfRepair.None,
-            "OnFailure" => SelfRepair.OnExit,
-            _ => SelfRepair.OnExitOrUnhealthy,
+            "Never" => SelfHealingPolicy.None,
+            "OnFailure" => SelfHealingPolicy.OnExit,
+            _ => SelfHealingPolicy.OnExitOrUnhealthy,
         };
 
     /// <summary>Returns the Deployment that an Argo Rollout replaces through <c>workloadRef</c>, or null.</summary>
-    private KubernetesObject? ReferenceOf(KubernetesObject rollout) =>
+    private KubernetesObject? FindReferencedWorkload(KubernetesObject rollout) =>
         rollout.Spec?["workloadRef"] is { } reference && reference["name"]?.Text is { } name
             ? objects.Find(reference["kind"]?.Text ?? "Deployment", rollout.Namespace, name)
             : null;
 
-    private (YamlNode? Metadata, YamlNode? Spec) PodOf(KubernetesObject source)
+    private (YamlNode? Metadata, YamlNode? Spec) GetPodTemplate(KubernetesObject source)
     {
         var pod = source.Kind switch
         {
             "Pod" => source.Node,
             "CronJob" => source.Spec?.Find("jobTemplate", "spec", "template"),
-            "Rollout" when ReferenceOf(source) is { } reference => reference.Spec?["template"],
+            "Rollout" when FindReferencedWorkload(source) is { } reference => reference.Spec?["template"],
             _ => source.Spec?["template"],
         };
         return (pod?["metadata"], pod?["spec"]);

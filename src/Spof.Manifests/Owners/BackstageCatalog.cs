@@ -3,10 +3,10 @@ namespace Spof.Manifests.Owners;
 /// <summary>Reads Backstage <c>catalog-info.yaml</c> files (<c>backstage.io/v1alpha1</c>).</summary>
 public static class BackstageCatalog
 {
-    public static bool IsFile(string path) => Path.GetFileName(path) is "catalog-info.yaml" or "catalog-info.yml";
+    public static bool IsCatalogFile(string path) => Path.GetFileName(path) is "catalog-info.yaml" or "catalog-info.yml";
 
     /// <returns>The entities in the file, and a gap for each YAML error.</returns>
-    public static (IReadOnlyList<CatalogEntity> Entities, IReadOnlyList<Gap> Gaps) Read(string path, string text)
+    public static (IReadOnlyList<BackstageEntity> Entities, IReadOnlyList<Gap> Gaps) Read(string path, string text)
     {
         var file = YamlReader.Read(path, text);
         var entities =
@@ -17,26 +17,32 @@ public static class BackstageCatalog
             where kind is not null && name?.Text is not null
             let space = document.Find("metadata", "namespace")?.Text ?? "default"
             let spec = document["spec"]
-            select new CatalogEntity(
+            select new BackstageEntity(
                 kind,
                 name.Text!,
                 spec?["owner"]?.Text,
-                [Reference(name.Text!, kind, space), .. References(spec?["providesApis"], "api", space)],
-                [.. References(spec?["consumesApis"], "api", space), .. References(spec?["dependsOn"], "component", space)],
+                [NormalizeReference(name.Text!, kind, space), .. NormalizeReferences(spec?["providesApis"], "api", space)],
+                [
+                    .. NormalizeReferences(spec?["consumesApis"], "api", space),
+                    .. NormalizeReferences(spec?["dependsOn"], "component", space),
+                ],
                 name.At
             );
         return ([.. entities], [.. file.Errors.Select(e => e.ToGap())]);
     }
 
-    private static IEnumerable<string> References(YamlNode? list, string kind, string space) =>
-        (list?.Items ?? []).Select(item => item.Text).OfType<string>().Select(text => Reference(text, kind, space));
+    private static IEnumerable<string> NormalizeReferences(YamlNode? list, string defaultKind, string defaultNamespace) =>
+        (list?.Items ?? [])
+            .Select(item => item.Text)
+            .OfType<string>()
+            .Select(text => NormalizeReference(text, defaultKind, defaultNamespace));
 
     /// <summary>Normalizes <c>[kind:][namespace/]name</c>, using the defaults for omitted parts.</summary>
-    private static string Reference(string text, string kind, string space)
+    private static string NormalizeReference(string text, string defaultKind, string defaultNamespace)
     {
         var parts = text.Split(':', 2);
-        var name = parts[^1].Contains('/') ? parts[^1] : $"{space}/{parts[^1]}";
-        var entityKind = parts.Length == 2 ? parts[0] : kind;
+        var name = parts[^1].Contains('/') ? parts[^1] : $"{defaultNamespace}/{parts[^1]}";
+        var entityKind = parts.Length == 2 ? parts[0] : defaultKind;
         var shortName = name.StartsWith("default/", StringComparison.OrdinalIgnoreCase) ? name["default/".Length..] : name;
         return $"{entityKind}:{shortName}".ToLowerInvariant();
     }

@@ -5,12 +5,12 @@ namespace Spof.Manifests.Owners;
 /// <summary>Represents a GitHub or GitLab CODEOWNERS file. The last pattern that matches a path determines its owners.</summary>
 public sealed class CodeOwners
 {
-    private readonly List<(string Word, Lazy<PathPatterns> Patterns, string? Owners)> _rules = [];
+    private readonly List<(string Word, Lazy<PathGlobSet> Patterns, string? Owners)> _rules = [];
 
     /// <param name="text">The content of the file.</param>
     public CodeOwners(string text)
     {
-        string? ofSection = null;
+        string? sectionOwners = null;
         foreach (var line in text.Split('\n').Select(line => line.Trim()).Where(line => line is not ("" or ['#', ..])))
         {
             // A GitLab section can specify default owners for its patterns.
@@ -27,7 +27,7 @@ public sealed class CodeOwners
                 : null;
             if (isSection)
             {
-                ofSection = owners;
+                sectionOwners = owners;
             }
             else
             {
@@ -35,8 +35,8 @@ public sealed class CodeOwners
                 _rules.Add(
                     (
                         pattern.Split('*', '?', '/').MaxBy(word => word.Length)!,
-                        new(() => new(PatternsOf(pattern))),
-                        owners ?? ofSection
+                        new(() => new(ToGlobPatterns(pattern))),
+                        owners ?? sectionOwners
                     )
                 );
             }
@@ -44,13 +44,13 @@ public sealed class CodeOwners
     }
 
     /// <summary>Gets the root-relative paths at which the file is searched. The first one that exists is used.</summary>
-    public static IReadOnlyList<string> Places { get; } =
+    public static IReadOnlyList<string> SearchPaths { get; } =
     [".github/CODEOWNERS", "CODEOWNERS", "docs/CODEOWNERS", ".gitlab/CODEOWNERS"];
 
     /// <summary>Returns the space-separated owners of a root-relative path, or null if it has none.</summary>
-    public string? OwnersOf(string path) =>
+    public string? GetOwners(string path) =>
         _rules
-            .FindLast(rule => path.Contains(rule.Word, StringComparison.Ordinal) && rule.Patterns.Value.Match("/" + path))
+            .FindLast(rule => path.Contains(rule.Word, StringComparison.Ordinal) && rule.Patterns.Value.IsMatch("/" + path))
             .Owners;
 
     /// <summary>Converts a CODEOWNERS pattern to glob patterns.</summary>
@@ -58,7 +58,7 @@ public sealed class CodeOwners
     /// A pattern with a slash before its end is relative to the root. A name matches a file, or a folder and everything below it.
     /// <c>folder/*</c> matches only direct children.
     /// </remarks>
-    private static ImmutableArray<string> PatternsOf(string pattern)
+    private static ImmutableArray<string> ToGlobPatterns(string pattern)
     {
         var start = (pattern.TrimEnd('/').Contains('/') ? "/" : "/**/") + pattern.Trim('/');
         if (pattern.EndsWith('/'))

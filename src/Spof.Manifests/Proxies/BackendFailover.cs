@@ -11,25 +11,25 @@ internal static class BackendFailover
     /// The number of seconds after which most clients disconnect. A disconnect does not count as a backend failure, so a longer
     /// proxy timeout never detects a hung backend.
     /// </summary>
-    public const double Patience = 30;
+    public const double TypicalClientTimeoutSeconds = 30;
 
     /// <summary>Creates a fix that enables health checks of the backends.</summary>
-    public static Remedy HealthCheck(string change) =>
+    public static Remedy CreateHealthCheckFix(string change) =>
         new(change, "Use a health check endpoint that does not depend on anything that all backends share.");
 
     /// <summary>Creates the weakness of a proxy that keeps sending requests to a failed backend.</summary>
-    public static Weakness None(string proxy, Remedy fix) =>
+    public static Weakness CreateNoFailoverWeakness(string proxy, Remedy fix) =>
         new(WeaknessKind.NoFailover, $"{proxy} keeps sending requests to a failed backend and does not fail over.", fix);
 
     /// <summary>Creates the weakness of a proxy that skips backends that refuse connections but misses other failures.</summary>
     /// <param name="proxy">The name of the proxy product.</param>
-    /// <param name="noticesFrozen">Whether it skips a backend that accepts connections but never responds.</param>
-    /// <param name="noticesErrors">Whether it skips a backend that returns 503.</param>
+    /// <param name="detectsHangs">Whether it skips a backend that accepts connections but never responds.</param>
+    /// <param name="detectsErrors">Whether it skips a backend that returns 503.</param>
     /// <param name="fix">The recommended fix.</param>
     /// <returns>The weakness, or null if the proxy detects all failures.</returns>
-    public static Weakness? Partial(string proxy, bool noticesFrozen, bool noticesErrors, Remedy fix)
+    public static Weakness? CreatePartialFailoverWeakness(string proxy, bool detectsHangs, bool detectsErrors, Remedy fix)
     {
-        var undetectedFailure = (noticesFrozen, noticesErrors) switch
+        var undetectedFailure = (detectsHangs, detectsErrors) switch
         {
             (true, true) => null,
             (true, false) => "returns errors",

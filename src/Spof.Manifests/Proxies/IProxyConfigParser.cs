@@ -12,10 +12,10 @@ internal interface IProxyConfigParser
     string Format { get; }
 
     /// <summary>Returns whether the file name and text indicate a configuration of this proxy.</summary>
-    bool Claims(string fileName, string text);
+    bool CanParse(string fileName, string text);
 
     /// <summary>Returns the configurations to parse: one per file, unless the proxy combines its files.</summary>
-    IReadOnlyList<IncludedConfig> Configurations(IReadOnlyList<IncludedConfig> claimed) => claimed;
+    IReadOnlyList<IncludedConfig> SelectConfigurations(IReadOnlyList<IncludedConfig> parsableFiles) => parsableFiles;
 
     /// <summary>Parses the routes. Invalid input is reported as a gap and never causes an exception.</summary>
     ProxyRoutes Parse(ProxyConfigSource source);
@@ -30,10 +30,10 @@ internal interface IProxyConfigParser
 internal sealed record ProxyConfigSource(string FileName, string Text, SourcePosition Origin, string Scope, string WorkloadId)
 {
     /// <summary>Gets a function that looks up an environment variable of the proxy's container.</summary>
-    public required Func<string, Variable?> Environment { get; init; }
+    public required Func<string, EnvVariable?> GetEnvironmentVariable { get; init; }
 
     /// <summary>Gets a function that returns the container files that match an include path or pattern.</summary>
-    public Func<string, IReadOnlyList<IncludedConfig>> Include { get; init; } = _ => [];
+    public Func<string, IReadOnlyList<IncludedConfig>> ResolveInclude { get; init; } = _ => [];
 }
 
 /// <summary>Represents a configuration file in a container, which other files can include.</summary>
@@ -47,8 +47,8 @@ internal sealed record ProxyRoutes(ImmutableArray<RouteDeclaration> Routes, Immu
     public static ProxyRoutes None { get; } = new([], []);
 
     /// <summary>Gets the routes whose backends are unknown, each with the reason.</summary>
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 
     /// <summary>Gets the ports on which the proxy also serves content itself, such as static files or fixed responses.</summary>
-    public ImmutableArray<int> OwnPorts { get; init; } = [];
+    public ImmutableArray<int> SelfServedPorts { get; init; } = [];
 }

@@ -3,7 +3,7 @@ namespace Spof.Manifests.Proxies;
 /// <summary>Recognizes the container paths from which known proxy images load their configuration.</summary>
 internal static class ProxyConfigurationPath
 {
-    private static readonly string[] Folders =
+    private static readonly string[] ConfigurationFolders =
     [
         "/etc/nginx",
         "/opt/bitnami/nginx/conf",
@@ -19,7 +19,7 @@ internal static class ProxyConfigurationPath
     ];
 
     /// <summary>The subfolders whose files are all configuration. Others hold certificates, password files and tables.</summary>
-    private static readonly string[] Parts =
+    private static readonly string[] IncludeSubfolders =
     [
         "conf.d",
         "http.d",
@@ -31,7 +31,7 @@ internal static class ProxyConfigurationPath
         "dynamic",
     ];
 
-    private static readonly string[] Endings =
+    private static readonly string[] ConfigurationFileSuffixes =
     [
         ".conf",
         ".cfg",
@@ -46,28 +46,30 @@ internal static class ProxyConfigurationPath
     ];
 
     /// <summary>Returns whether a path is a folder in the proxy images, so that a file copied to it is placed inside.</summary>
-    public static bool IsFolder(string path)
+    public static bool IsKnownFolder(string path)
     {
-        var place = path.TrimEnd('/');
-        return Array.Exists(Folders, f => place == f || Array.Exists(Parts, p => place == $"{f}/{p}"));
+        var trimmedPath = path.TrimEnd('/');
+        return Array.Exists(ConfigurationFolders, f =>
+            trimmedPath == f || Array.Exists(IncludeSubfolders, p => trimmedPath == $"{f}/{p}")
+        );
     }
 
     /// <summary>Returns whether a mount or copy target is a proxy configuration file or a folder of such files.</summary>
-    public static bool IsAt(string path)
+    public static bool IsConfigurationPath(string path)
     {
-        var place = path.TrimEnd('/');
-        foreach (var folder in Folders)
+        var trimmedPath = path.TrimEnd('/');
+        foreach (var folder in ConfigurationFolders)
         {
-            if (place == folder)
+            if (trimmedPath == folder)
             {
                 return true;
             }
 
-            if (place.StartsWith(folder + "/", StringComparison.Ordinal))
+            if (trimmedPath.StartsWith(folder + "/", StringComparison.Ordinal))
             {
-                var rest = place[(folder.Length + 1)..];
-                return Parts.Contains(rest.Split('/')[0], StringComparer.Ordinal)
-                    || Endings.Any(e => rest.EndsWith(e, StringComparison.Ordinal));
+                var rest = trimmedPath[(folder.Length + 1)..];
+                return IncludeSubfolders.Contains(rest.Split('/')[0], StringComparer.Ordinal)
+                    || ConfigurationFileSuffixes.Any(e => rest.EndsWith(e, StringComparison.Ordinal));
             }
         }
 

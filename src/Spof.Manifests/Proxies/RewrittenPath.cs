@@ -6,7 +6,7 @@ internal static class RewrittenPath
     /// <summary>
     /// Returns the constant prefix of a path such as <c>/v2/$1</c> or <c>/v2/{**rest}</c>, or null for no path.
     /// </summary>
-    public static string? Start(string? path)
+    public static string? GetConstantPrefix(string? path)
     {
         if (path is not ['/', ..])
         {

@@ -6,19 +6,19 @@ namespace Spof.Manifests.Proxies;
 /// <summary>Collects the routes and gaps of a proxy configuration and assigns each route a unique ID.</summary>
 internal sealed class RouteCollector(ProxyConfigSource source)
 {
-    private readonly List<Draft> _drafts = [];
+    private readonly List<PendingRoute> _pendingRoutes = [];
     private readonly List<Gap> _gaps = [];
-    private readonly SortedSet<int> _ownPorts = [];
+    private readonly SortedSet<int> _selfServedPorts = [];
 
     public ProxyConfigSource Source { get; } = source;
 
     public void AddGap(Gap gap) => _gaps.Add(gap);
 
-    public void AddOwnPort(int? port)
+    public void AddSelfServedPort(int? port)
     {
         if (port is { } known)
         {
-            _ownPorts.Add(known);
+            _selfServedPorts.Add(known);
         }
     }
 
@@ -28,7 +28,7 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     /// <param name="backends">The backends that serve the route.</param>
     /// <param name="unknownReason">The reason why some or all backends are unknown, or null.</param>
     /// <param name="at">The location of the route.</param>
-    /// <param name="shortText">The text of the route's evidence.</param>
+    /// <param name="evidenceText">The text of the route's evidence.</param>
     /// <param name="client">The proxy's timeouts and retries, or null if they are unknown.</param>
     /// <param name="sentPath">The replacement for the matched path prefix, or null if the path is unchanged.</param>
     /// <param name="isSplit">Whether each backend serves a share of the requests, without failover.</param>
@@ -40,7 +40,7 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         IEnumerable<BackendDeclaration> backends,
         string? unknownReason,
         SourcePosition at,
-        string shortText,
+        string evidenceText,
         Resilience? client = null,
         string? sentPath = null,
         bool isSplit = false,
@@ -48,40 +48,53 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     )
     {
         // Redact the path separately: text redaction cannot recognize the segments of a path that is a pattern.
-        var shownPath = path is null ? null : Redaction.Path(path);
+        var redactedPath = path is null ? null : Redaction.RedactPath(path);
         var evidence = new Evidence(
             EvidenceLayer.Manifest,
             at,
-            Redaction.Text(string.IsNullOrEmpty(path) ? shortText : shortText.Replace(path, shownPath, StringComparison.Ordinal))
+            Redaction.RedactText(
+                string.IsNullOrEmpty(path) ? evidenceText : evidenceText.Replace(path, redactedPath, StringComparison.Ordinal)
+            )
         );
 
         // A proxy that detects no failures never uses its backup backends.
-        var asked = weakness?.Kind == WeaknessKind.NoFailover ? backends.Where(b => !b.IsBackup) : backends;
-        _drafts.Add(
-            new Draft(port, host, shownPath, sentPath, [.. asked.Distinct()], client, unknownReason, evidence, isSplit, weakness)
+        var reachableBackends = weakness?.Kind == WeaknessKind.NoFailover ? backends.Where(b => !b.IsBackup) : backends;
+        _pendingRoutes.Add(
+            new PendingRoute(
+                port,
+                host,
+                redactedPath,
+                sentPath,
+                [.. reachableBackends.Distinct()],
+                client,
+                unknownReason,
+                evidence,
+                isSplit,
+                weakness
+            )
         );
     }
 
     /// <summary>Expands the container's <c>${NAME}</c> and <c>$NAME</c> variables, and preserves the proxy's own.</summary>
-    public InterpolatedText Expand(string text) =>
-        Interpolation.Expand(text, name => Source.Environment(name) ?? OwnVariable(name));
+    public InterpolatedText ExpandVariables(string text) =>
+        VariableInterpolator.Expand(text, name => Source.GetEnvironmentVariable(name) ?? PreserveProxyVariable(name));
 
-    public BackendDeclaration? Backend(string address, bool isBackup, SourcePosition at) =>
-        BackendAddress.Parse(address) is { } parsed
+    public BackendDeclaration? CreateBackend(string address, bool isBackup, SourcePosition at) =>
+        ProxyAddressParser.Parse(address) is { } parsed
             ? new BackendDeclaration(parsed, Source.Scope, isBackup, new Evidence(EvidenceLayer.Manifest, at, parsed.ToString()))
             : null;
 
     public ProxyRoutes ToRoutes()
     {
-        var routes = ImmutableArray.CreateBuilder<RouteDeclaration>(_drafts.Count);
-        var unknowns = ImmutableArray.CreateBuilder<Unknown>();
-        var shortIds = _drafts
+        var routes = ImmutableArray.CreateBuilder<RouteDeclaration>(_pendingRoutes.Count);
+        var unknowns = ImmutableArray.CreateBuilder<UnknownFact>();
+        var shortIds = _pendingRoutes
             .GroupBy(d => d.ShortLocation, StringComparer.Ordinal)
             .Where(g => g.Count() == 1)
             .Select(g => g.Key)
             .ToHashSet(StringComparer.Ordinal);
         var taken = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (var draft in _drafts)
+        foreach (var draft in _pendingRoutes)
         {
             var location = shortIds.Contains(draft.ShortLocation) ? draft.ShortLocation : draft.LongLocation;
             var count = taken[location] = taken.GetValueOrDefault(location) + 1;
@@ -90,39 +103,39 @@ internal sealed class RouteCollector(ProxyConfigSource source)
                 new RouteDeclaration
                 {
                     Id = id,
-                    ViaWorkloadId = Source.WorkloadId,
+                    ProxyWorkloadId = Source.WorkloadId,
                     ListenPort = draft.Port,
                     Host = draft.Host,
                     Path = draft.Path,
-                    SentPath = draft.SentPath,
+                    RewrittenPathPrefix = draft.SentPath,
                     Backends = draft.Backends,
                     IsSplit = draft.IsSplit || (draft.Backends.Length > 1 && draft.Weakness?.Kind == WeaknessKind.NoFailover),
                     Weakness = draft.Weakness,
-                    Client = draft.Client,
+                    BackendResilience = draft.Client,
                     At = draft.At,
                 }
             );
             if (draft.UnknownReason is { } reason)
             {
-                unknowns.Add(new Unknown($"backends of {id}", reason, draft.At.At) { LeadsFrom = id });
+                unknowns.Add(new UnknownFact($"backends of {id}", reason, draft.At.At) { UnresolvedCallerId = id });
             }
         }
 
         return new ProxyRoutes(routes.MoveToImmutable(), [.. _gaps])
         {
             Unknowns = unknowns.ToImmutable(),
-            OwnPorts = [.. _ownPorts],
+            SelfServedPorts = [.. _selfServedPorts],
         };
     }
 
     /// <summary>Preserves a variable of the proxy itself, which is lowercase by convention.</summary>
     /// <returns>Null for an uppercase name, which is expected to come from the environment.</returns>
-    private Variable? OwnVariable(string name) =>
+    private EnvVariable? PreserveProxyVariable(string name) =>
         name.AsSpan().IndexOfAnyInRange('a', 'z') < 0
             ? null
-            : new Variable(name, "${" + name + "}", null, new Evidence(EvidenceLayer.Manifest, Source.Origin, name));
+            : new EnvVariable(name, "${" + name + "}", null, new Evidence(EvidenceLayer.Manifest, Source.Origin, name));
 
-    private sealed record Draft(
+    private sealed record PendingRoute(
         int? Port,
         string? Host,
         string? Path,

@@ -11,7 +11,7 @@ namespace Spof.Manifests.Scanning;
 /// <param name="Gaps">The errors in the catalogs.</param>
 internal sealed record DeploymentModels(
     OperatorCatalog Operators,
-    IReadOnlyList<ModuleModel> TerraformModules,
+    IReadOnlyList<TerraformModuleModel> TerraformModules,
     IReadOnlyList<Gap> Gaps
 )
 {
@@ -21,40 +21,44 @@ internal sealed record DeploymentModels(
     /// <summary>
     /// Returns true for the path of a catalog that applies to the manifests. Catalogs of tests and examples do not.
     /// </summary>
-    public static bool IsCatalogue(string path) =>
-        RootedPath.FileName(path) == CatalogueFormat.FileName
-        && SideFolders.PurposeOf(path) is not (Purpose.Example or Purpose.Test);
+    public static bool IsCatalogFile(string path) =>
+        RepositoryPath.GetFileName(path) == CatalogFormat.FileName
+        && NonProductFolders.GetPurpose(path) is not (FolderPurpose.Example or FolderPurpose.Test);
 
     /// <summary>Reads the catalogs of the scanned tree, outermost first, and then the other ones.</summary>
-    public static DeploymentModels Read(FileSet files, IEnumerable<CatalogueText> others)
+    public static DeploymentModels Read(ScannedFiles files, IEnumerable<ExternalCatalogFile> externalCatalogs)
     {
         var inTree = files
-            .Paths.Where(IsCatalogue)
+            .Paths.Where(IsCatalogFile)
             .OrderBy(path => path.Count('/'))
             .Select(files.Open)
             .OfType<ManifestFile>()
-            .Select(file => new CatalogueText(file.Path, file.Text));
+            .Select(file => new ExternalCatalogFile(file.Path, file.Text));
         var operators = new List<OperatorResource>();
-        var modules = new List<ModuleModel>();
+        var modules = new List<TerraformModuleModel>();
         var gaps = new List<Gap>();
-        foreach (var (path, text, package) in inTree.Concat(others))
+        foreach (var (path, text, package) in inTree.Concat(externalCatalogs))
         {
             var errors = new List<JsonError>();
-            if (CatalogueFormat.Parse(text, errors) is { } root)
+            if (CatalogFormat.Parse(text, errors) is { } root)
             {
-                operators.AddRange(CatalogueFormat.ReadModels(root, CatalogueFormat.Operators, errors, OperatorModelReader.Read));
-                modules.AddRange(CatalogueFormat.ReadModels(root, CatalogueFormat.TerraformModules, errors, ModuleModel.Read));
+                operators.AddRange(
+                    CatalogFormat.ReadModels(root, CatalogFormat.OperatorsSection, errors, OperatorModelReader.Read)
+                );
+                modules.AddRange(
+                    CatalogFormat.ReadModels(root, CatalogFormat.TerraformModulesSection, errors, TerraformModuleModel.Read)
+                );
             }
 
             gaps.AddRange(
                 errors.Select(error => new Gap(
-                    new(path, error.At.Line, error.At.Column),
-                    CatalogueFormat.Describe(error, package),
+                    new(path, error.Position.Line, error.Position.Column),
+                    CatalogFormat.DescribeError(error, package),
                     GapKind.Error
                 ))
             );
         }
 
-        return new(OperatorCatalog.BuiltIn.With(operators), modules, gaps);
+        return new(OperatorCatalog.BuiltIn.WithResources(operators), modules, gaps);
     }
 }

@@ -12,8 +12,8 @@ internal interface IManifestFormat
     bool IsCandidate(string path);
 
     /// <summary>Returns whether a file has this format. Called concurrently from several threads.</summary>
-    bool Claims(ManifestFile file);
+    bool CanRead(ManifestFile file);
 
     /// <summary>Reads the declarations of all accepted files, which are passed in ordinal order of their paths.</summary>
-    void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading);
+    void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading);
 }

@@ -9,21 +9,21 @@ namespace Spof.Manifests.Scanning;
 /// </summary>
 internal sealed class ManifestFile
 {
-    private readonly Func<string> _read;
+    private readonly Func<string> _reloadText;
     private readonly Lazy<YamlFile> _yaml;
     private string? _text;
 
     /// <param name="path">The path relative to the scanned root, with forward slashes.</param>
     /// <param name="text">The content of the file.</param>
-    /// <param name="read">A function that reads the content again.</param>
+    /// <param name="reloadText">A function that reads the content again.</param>
     /// <param name="budget">The work budget for expanding YAML aliases, or null if the text is not read as YAML.</param>
-    public ManifestFile(string path, string text, Func<string> read, Budget? budget = null)
+    public ManifestFile(string path, string text, Func<string> reloadText, EvaluationBudget? budget = null)
     {
         Path = path;
-        Name = RootedPath.FileName(path);
-        Folder = RootedPath.Folder(path);
+        Name = RepositoryPath.GetFileName(path);
+        Folder = RepositoryPath.GetFolder(path);
         _text = text;
-        _read = read;
+        _reloadText = reloadText;
         _yaml = new Lazy<YamlFile>(() =>
         {
             var yaml = YamlReader.Read(path, Text, budget);
@@ -41,7 +41,7 @@ internal sealed class ManifestFile
     /// <summary>Gets the folder relative to the scanned root, without a trailing slash; empty for the root.</summary>
     public string Folder { get; }
 
-    public string Text => _text ??= _read();
+    public string Text => _text ??= _reloadText();
 
     /// <summary>Gets the text parsed as YAML, which includes JSON.</summary>
     public YamlFile Yaml => _yaml.Value;

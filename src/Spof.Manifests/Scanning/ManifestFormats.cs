@@ -17,7 +17,7 @@ namespace Spof.Manifests.Scanning;
 internal static class ManifestFormats
 {
     /// <summary>Gets the parsers for proxy configurations, whether standalone or mounted into containers.</summary>
-    public static IReadOnlyList<IProxyConfigParser> Proxies { get; } =
+    public static IReadOnlyList<IProxyConfigParser> ProxyParsers { get; } =
     [
         new NginxConfigParser(),
         new HAProxyConfigParser(),
@@ -34,8 +34,8 @@ internal static class ManifestFormats
         CloudFormat.Terraform,
         CloudFormat.Arm,
         CloudFormat.CloudFormation,
-        new KubernetesFormat(Proxies),
-        new ComposeFormat(Proxies),
+        new KubernetesFormat(ProxyParsers),
+        new ComposeFormat(ProxyParsers),
         new Aspire.AspireFormat(),
     ];
 }

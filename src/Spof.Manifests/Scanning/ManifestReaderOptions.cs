@@ -19,13 +19,13 @@ public sealed record ManifestReaderOptions
     public ImmutableArray<string> Exclude { get; init; } = [];
 
     /// <summary>Gets the charts, values and overlays that the user configured.</summary>
-    public StatedDeployments Stated { get; init; } = new();
+    public DeploymentSettings ConfiguredDeployments { get; init; } = new();
 
     /// <summary>Gets the catalogs outside <see cref="Root"/>, in order of precedence. Catalogs inside it override them.</summary>
-    public ImmutableArray<CatalogueText> Catalogues { get; init; } = [];
+    public ImmutableArray<ExternalCatalogFile> Catalogs { get; init; } = [];
 
-    /// <summary>Gets whether the checks of <see cref="ConceptCheck.WorkloadRule"/> are run.</summary>
-    public bool ChecksWorkloads { get; init; }
+    /// <summary>Gets whether the checks of <see cref="ConceptCheck.WorkloadRuleId"/> are run.</summary>
+    public bool AreWorkloadChecksEnabled { get; init; }
 
     /// <summary>Gets the work budget of the enclosing scan, or null to use a new budget with the default step limit.</summary>
     public Files.ScanBudget? Budget { get; init; }

@@ -3,13 +3,16 @@ namespace Spof.Manifests.Scanning;
 /// <summary>Distinguishes systemd units that run a .NET program or a container from those that maintain the machine.</summary>
 internal static class SystemdUnits
 {
-    private const string Start = "ExecStart=";
+    private const string ExecStartPrefix = "ExecStart=";
 
-    public static bool Runs(ManifestFile unit)
+    public static bool IsApplicationUnit(ManifestFile unit)
     {
         foreach (var line in unit.Text.AsSpan().EnumerateLines())
         {
-            if (line.StartsWith(Start, StringComparison.Ordinal) && RunsProgram(line[Start.Length..].TrimStart("@-:+!")))
+            if (
+                line.StartsWith(ExecStartPrefix, StringComparison.Ordinal)
+                && IsApplicationCommand(line[ExecStartPrefix.Length..].TrimStart("@-:+!"))
+            )
             {
                 return true;
             }
@@ -18,7 +21,7 @@ internal static class SystemdUnits
         return false;
     }
 
-    private static bool RunsProgram(ReadOnlySpan<char> command)
+    private static bool IsApplicationCommand(ReadOnlySpan<char> command)
     {
         var end = command.IndexOf(' ');
         var program = end < 0 ? command : command[..end];

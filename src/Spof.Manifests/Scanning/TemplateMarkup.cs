@@ -14,7 +14,7 @@ internal static class TemplateMarkup
         }
 
         var yaml = file.Yaml;
-        return yaml.Errors.Count > 0 && HasControlLine(file.Text) || yaml.Documents.Any(IsUnrendered);
+        return yaml.Errors.Count > 0 && HasTemplateActionLine(file.Text) || yaml.Documents.Any(IsUnrendered);
     }
 
     private static bool IsUnrendered(YamlNode document) =>
@@ -26,10 +26,10 @@ internal static class TemplateMarkup
             || IsMarkup(document.Find("spec", "replicas"))
             || IsMarkup(document["spec"])
             || (document.Find("metadata", "labels")?.Entries.Any(e => IsMarkup(e.Value)) ?? false)
-            || Images(document).Any(IsMarkup)
+            || GetContainerImages(document).Any(IsMarkup)
         );
 
-    private static IEnumerable<YamlNode?> Images(YamlNode document) =>
+    private static IEnumerable<YamlNode?> GetContainerImages(YamlNode document) =>
         (document.Find("spec", "template", "spec") ?? document["spec"])?["containers"]?.Items.Select(c => c["image"]) ?? [];
 
     // An unquoted "{{ x }}" parses as a mapping whose only key is another mapping. The YAML reader drops such entries.
@@ -37,12 +37,12 @@ internal static class TemplateMarkup
         node switch
         {
             YamlScalar scalar => scalar.Value.Contains("{{", StringComparison.Ordinal),
-            YamlMapping { HasOtherKeys: true } => true,
+            YamlMapping { HasComplexKeys: true } => true,
             _ => false,
         };
 
     /// <summary>Returns whether a line or a value starts with <c>{{</c>, which happens only in a template.</summary>
-    public static bool HasControlLine(string text)
+    public static bool HasTemplateActionLine(string text)
     {
         foreach (var line in text.AsSpan().EnumerateLines())
         {

@@ -4,17 +4,17 @@ namespace Spof.Manifests.Scanning;
 internal static class TextLines
 {
     /// <summary>Returns whether YAML text has the given top-level key, quoted or unquoted, in the first column.</summary>
-    public static bool HasKey(string text, string key)
+    public static bool HasTopLevelKey(string text, string key)
     {
         for (
-            var at = text.IndexOf(key, StringComparison.Ordinal);
-            at >= 0;
-            at = text.IndexOf(key, at + key.Length, StringComparison.Ordinal)
+            var index = text.IndexOf(key, StringComparison.Ordinal);
+            index >= 0;
+            index = text.IndexOf(key, index + key.Length, StringComparison.Ordinal)
         )
         {
-            var after = text.AsSpan(at + key.Length);
-            var start = at > 0 && text[at - 1] is '"' or '\'' && after.StartsWith([text[at - 1]]) ? at - 1 : at;
-            if (StartsLine(text, start) && after[(at - start)..].TrimStart(' ').StartsWith(':'))
+            var after = text.AsSpan(index + key.Length);
+            var start = index > 0 && text[index - 1] is '"' or '\'' && after.StartsWith([text[index - 1]]) ? index - 1 : index;
+            if (IsLineStart(text, start) && after[(index - start)..].TrimStart(' ').StartsWith(':'))
             {
                 return true;
             }
@@ -24,16 +24,16 @@ internal static class TextLines
     }
 
     /// <summary>Returns whether any line starts with the given prefix.</summary>
-    public static bool HasStart(string text, string start)
+    public static bool HasLineStartingWith(string text, string prefix)
     {
-        var at = text.IndexOf(start, StringComparison.Ordinal);
-        while (at >= 0 && !StartsLine(text, at))
+        var index = text.IndexOf(prefix, StringComparison.Ordinal);
+        while (index >= 0 && !IsLineStart(text, index))
         {
-            at = text.IndexOf(start, at + start.Length, StringComparison.Ordinal);
+            index = text.IndexOf(prefix, index + prefix.Length, StringComparison.Ordinal);
         }
 
-        return at >= 0;
+        return index >= 0;
     }
 
-    private static bool StartsLine(string text, int at) => at == 0 || text[at - 1] == '\n';
+    private static bool IsLineStart(string text, int index) => index == 0 || text[index - 1] == '\n';
 }

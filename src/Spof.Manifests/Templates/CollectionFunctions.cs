@@ -3,76 +3,81 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Templates;
 
 /// <summary>Implements the template functions for lists and maps. Each item keeps its position and its unknown state.</summary>
-internal sealed class CollectionFunctions(Budget budget)
+internal sealed class CollectionFunctions(EvaluationBudget budget)
 {
     /// <summary>Calls a function that does not inspect the contents of items. Returns null if no such function matches.</summary>
-    public Value? Rearrange(string name, Value[] arguments) =>
+    public Value? TryCallShallowFunction(string name, Value[] arguments) =>
         (name, arguments) switch
         {
-            ("list" or "tuple", _) => Value.ListOf(arguments),
-            ("dict", _) => Value.MapOf(arguments.Chunk(2).Select(pair => (KeyOf(pair[0]), pair.ElementAtOrDefault(1) ?? ""))),
-            ("index", [var from, .. var keys]) => keys.Aggregate(from, Index),
+            ("list" or "tuple", _) => Value.CreateList(arguments),
+            ("dict", _) => Value.CreateMap(
+                arguments.Chunk(2).Select(pair => (ToMapKey(pair[0]), pair.ElementAtOrDefault(1) ?? ""))
+            ),
+            ("index", [var from, .. var keys]) => keys.Aggregate(from, GetElement),
 
             // Helmfile takes the arguments in reverse order.
             ("get" or "getOrNil", [{ Text: { } path }, .. var fallback, { Map: not null } map]) => map.Find(path)
-                .Or(fallback.FirstOrDefault(Value.Null)),
-            ("get", [var map, var key]) => (map.Entries.GetValueOrDefault(KeyOf(key)) ?? "").DependingOn(
+                .DefaultIfNull(fallback.FirstOrDefault(Value.Null)),
+            ("get", [var map, var key]) => (map.Entries.GetValueOrDefault(ToMapKey(key)) ?? "").WithUnknownReason(
                 map.Unknown ?? key.Unknown
             ),
             ("dig", [.. var keys, var fallback, var map]) => (
-                keys.Aggregate((Value?)map, (at, key) => at?.Map?.GetValueOrDefault(KeyOf(key))?.DependingOn(at.Unknown))
+                keys.Aggregate((Value?)map, (at, key) => at?.Map?.GetValueOrDefault(ToMapKey(key))?.WithUnknownReason(at.Unknown))
                 ?? fallback
-            ).DependingOn(map.Unknown),
-            ("set", [var map, var key, var value]) => Changed(map, entries => entries[KeyOf(key)] = value),
-            ("unset", [var map, var key]) => Changed(map, entries => entries.Remove(KeyOf(key))),
-            ("first", [var list]) => (list.Items.FirstOrDefault() ?? Value.Null).DependingOn(list.Unknown),
-            ("last", [var list]) => (list.Items.LastOrDefault() ?? Value.Null).DependingOn(list.Unknown),
-            ("pick" or "omit", [var map, .. var keys]) when keys.Select(KeyOf).ToHashSet() is var named => Value
-                .MapOf(Paid(map.Entries).Where(e => named.Contains(e.Key) == (name == "pick")).Select(e => (e.Key, e.Value)))
-                .DependingOn(map.Unknown),
-            _ => ItemsOf(name, arguments) is { } items
+            ).WithUnknownReason(map.Unknown),
+            ("set", [var map, var key, var value]) => MutateMap(map, entries => entries[ToMapKey(key)] = value),
+            ("unset", [var map, var key]) => MutateMap(map, entries => entries.Remove(ToMapKey(key))),
+            ("first", [var list]) => (list.Items.FirstOrDefault() ?? Value.Null).WithUnknownReason(list.Unknown),
+            ("last", [var list]) => (list.Items.LastOrDefault() ?? Value.Null).WithUnknownReason(list.Unknown),
+            ("pick" or "omit", [var map, .. var keys]) when keys.Select(ToMapKey).ToHashSet() is var named => Value
+                .CreateMap(
+                    ChargePerItem(map.Entries).Where(e => named.Contains(e.Key) == (name == "pick")).Select(e => (e.Key, e.Value))
+                )
+                .WithUnknownReason(map.Unknown),
+            _ => TryCallListFunction(name, arguments) is { } items
                 ? Value
-                    .ListOf(Paid(items))
-                    .DependingOn(Array.Find(arguments, a => a is { Text: null, Unknown: not null })?.Unknown)
+                    .CreateList(ChargePerItem(items))
+                    .WithUnknownReason(Array.Find(arguments, a => a is { Text: null, Unknown: not null })?.Unknown)
                 : null,
         };
 
     /// <summary>Calls a function that traverses its arguments recursively. Returns null if no such function matches.</summary>
-    public Value? Restructure(string name, Value[] arguments) =>
+    public Value? TryCallDeepFunction(string name, Value[] arguments) =>
         (name, arguments) switch
         {
-            ("deepCopy", [var value]) => budget.Copy(value),
-            ("merge" or "mergeOverwrite", [var into, .. var others]) => others.Aggregate(into.Or(new ValueMap()), (sum, next) =>
-                Merge(sum, next, name != "merge")
+            ("deepCopy", [var value]) => budget.CreateDeepCopy(value),
+            ("merge" or "mergeOverwrite", [var into, .. var others]) => others.Aggregate(
+                into.DefaultIfNull(new ValueMap()),
+                (sum, next) => Merge(sum, next, name != "merge")
             ),
-            ("uniq", [var list]) => list with { Data = list.Items.DistinctBy(item => GoText.ToJson(item)).ToList() },
+            ("uniq", [var list]) => list with { Data = list.Items.DistinctBy(item => GoFormatter.ToJson(item)).ToList() },
             ("without", [var list, .. var unwanted]) => list with
             {
-                Data = list.Items.FindAll(item => !unwanted.Any(other => item.IsSameAs(budget.Walk(other)))),
+                Data = list.Items.FindAll(item => !unwanted.Any(other => item.HasSameData(budget.SpendOnTraversal(other)))),
             },
-            ("toYaml" or "toYamlPretty", [var value]) => GoText.ToYaml(value),
-            ("fromYaml" or "fromJson", [var text]) => Parse(
+            ("toYaml" or "toYamlPretty", [var value]) => GoFormatter.ToYaml(value),
+            ("fromYaml" or "fromJson", [var text]) => ParseYamlOrJson(
                 text,
                 new ValueMap(),
-                Value.MapOf(("Error", "error converting YAML to JSON"))
+                Value.CreateMap(("Error", "error converting YAML to JSON"))
             ),
 
             // Helm overrides Sprig's fromJson but not mustFromJson, which therefore still accepts any kind of value.
-            ("mustFromJson", [var text]) => budget.Walk(
-                YamlConversion.Parse(text, budget, isHelm: true).FirstOrDefault(Value.Null)
+            ("mustFromJson", [var text]) => budget.SpendOnTraversal(
+                YamlValueConverter.Parse(text, budget, isHelm: true).FirstOrDefault(Value.Null)
             ),
-            ("fromToml", [var text]) => budget.Walk(
-                TomlReader.Read(text) ?? Value.MapOf(("Error", "toml: the text is not valid"))
+            ("fromToml", [var text]) => budget.SpendOnTraversal(
+                TomlReader.Read(text) ?? Value.CreateMap(("Error", "toml: the text is not valid"))
             ),
-            ("fromYamlArray" or "fromJsonArray", [var text]) => Parse(
+            ("fromYamlArray" or "fromJsonArray", [var text]) => ParseYamlOrJson(
                 text,
                 new(new List<Value>()),
-                Value.ListOf(["error converting YAML to JSON"])
+                Value.CreateList(["error converting YAML to JSON"])
             ),
             _ => null,
         };
 
-    private IEnumerable<Value>? ItemsOf(string name, Value[] arguments) =>
+    private IEnumerable<Value>? TryCallListFunction(string name, Value[] arguments) =>
         (name, arguments) switch
         {
             ("append" or "push", [var list, var item]) => list.Items.Append(item),
@@ -81,80 +86,80 @@ internal sealed class CollectionFunctions(Budget budget)
             ("rest", [var list]) => list.Items.Skip(1),
             ("initial", [var list]) => list.Items.SkipLast(1),
             ("reverse", [var list]) => Enumerable.Reverse(list.Items),
-            ("compact", [var list]) => Paid(list.Items).Where(GoValues.IsTrue),
+            ("compact", [var list]) => ChargePerItem(list.Items).Where(GoValueExtensions.IsTruthy),
             ("slice", [var list, .. var bounds]) => list.Items[
-                (bounds.ElementAtOrDefault(0)?.AsCount() ?? 0)..(bounds.ElementAtOrDefault(1)?.AsCount() ?? list.Items.Count)
+                (bounds.ElementAtOrDefault(0)?.AsInt32() ?? 0)..(bounds.ElementAtOrDefault(1)?.AsInt32() ?? list.Items.Count)
             ],
-            ("chunk", [var size, var list]) => Paid(list.Items).Chunk(size.AsCount()).Select(Value.ListOf),
-            ("keys", _) => arguments.SelectMany(map => map.Entries.Sorted).Select(e => (Value)e.Key),
-            ("values", [var map]) => map.Entries.Sorted.Select(e => e.Value),
-            ("pluck", [var key, .. var maps]) => maps.Select(map => map.Entries.GetValueOrDefault(KeyOf(key))).OfType<Value>(),
+            ("chunk", [var size, var list]) => ChargePerItem(list.Items).Chunk(size.AsInt32()).Select(Value.CreateList),
+            ("keys", _) => arguments.SelectMany(map => map.Entries.SortedEntries).Select(e => (Value)e.Key),
+            ("values", [var map]) => map.Entries.SortedEntries.Select(e => e.Value),
+            ("pluck", [var key, .. var maps]) => maps.Select(map => map.Entries.GetValueOrDefault(ToMapKey(key))).OfType<Value>(),
             _ => null,
         };
 
-    private IEnumerable<T> Paid<T>(IEnumerable<T> items) =>
+    private IEnumerable<T> ChargePerItem<T>(IEnumerable<T> items) =>
         items.Select(item =>
         {
             budget.Spend();
             return item;
         });
 
-    private string KeyOf(Value key) => GoText.Print(budget.Walk(key));
+    private string ToMapKey(Value key) => GoFormatter.Print(budget.SpendOnTraversal(key));
 
-    private Value Index(Value from, Value key) =>
+    private Value GetElement(Value collection, Value key) =>
         (
-            from switch
+            collection switch
             {
-                { Map: not null } => from[KeyOf(key)],
-                { Data: List<Value> items } when key.AsCount() is >= 0 and var i && i < items.Count => items[i],
-                { Unknown: not null } => from,
+                { Map: not null } => collection[ToMapKey(key)],
+                { Data: List<Value> items } when key.AsInt32() is >= 0 and var i && i < items.Count => items[i],
+                { Unknown: not null } => collection,
                 _ => throw new EvaluationException(
-                    "error calling index: " + (from.IsNull ? "index of untyped nil" : "index out of range")
+                    "error calling index: " + (collection.IsNull ? "index of untyped nil" : "index out of range")
                 ),
             }
-        ).DependingOn(from.Unknown ?? key.Unknown);
+        ).WithUnknownReason(collection.Unknown ?? key.Unknown);
 
-    private static Value Changed(Value map, Action<ValueMap> change)
+    private static Value MutateMap(Value map, Action<ValueMap> change)
     {
         change(map.Entries);
         return map;
     }
 
     /// <summary>Merges one map into another. Empty values, including <c>false</c> and 0, are always overwritten.</summary>
-    private Value Merge(Value into, Value from, bool overwrites, int depth = 0)
+    private Value Merge(Value target, Value source, bool overwrite, int depth = 0)
     {
-        if (depth > Budget.MaxDepth)
+        if (depth > EvaluationBudget.MaxDepth)
         {
-            throw EvaluationException.TooDeep();
+            throw EvaluationException.CreateDepthLimitExceeded();
         }
 
-        foreach (var (key, value) in Paid(from.Entries).ToArray())
+        foreach (var (key, value) in ChargePerItem(source.Entries).ToArray())
         {
-            if (into[key].Map?.Count > 0 && value.Map is not null)
+            if (target[key].Map?.Count > 0 && value.Map is not null)
             {
-                Merge(into[key], value, overwrites, depth + 1);
+                Merge(target[key], value, overwrite, depth + 1);
             }
-            else if (overwrites || (!into[key].IsTrue() && !value.IsNull))
+            else if (overwrite || (!target[key].IsTruthy() && !value.IsNull))
             {
-                into.Entries[key] = value.DependingOn(from.Unknown);
+                target.Entries[key] = value.WithUnknownReason(source.Unknown);
             }
         }
 
-        return into;
+        return target;
     }
 
-    private Value Parse(Value text, Value empty, Value error)
+    private Value ParseYamlOrJson(Value text, Value emptyResult, Value errorResult)
     {
         Value parsed;
         try
         {
-            parsed = YamlConversion.Parse(text, budget, isHelm: true).FirstOrDefault(empty);
+            parsed = YamlValueConverter.Parse(text, budget, isHelm: true).FirstOrDefault(emptyResult);
         }
-        catch (EvaluationException failure) when (!failure.IsFinal)
+        catch (EvaluationException failure) when (!failure.IsFatal)
         {
-            return error;
+            return errorResult;
         }
 
-        return budget.Walk(parsed).Kind() == empty.Kind() ? parsed : error;
+        return budget.SpendOnTraversal(parsed).GetGoKind() == emptyResult.GetGoKind() ? parsed : errorResult;
     }
 }

@@ -7,15 +7,15 @@ namespace Spof.Manifests.Templates;
 /// <summary>Evaluates regular expressions that use Go (RE2) syntax.</summary>
 internal static partial class GoRegex
 {
-    private const int MaxKept = 64;
-    private const int StepsOfPattern = 10_000;
+    private const int MaxCachedPatterns = 64;
+    private const int StepsPerCompiledPattern = 10_000;
 
     /// <summary>Limits a search, which cannot count steps or be canceled. A large pattern is slow even in linear time.</summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MatchTimeout = TimeSpan.FromSeconds(10);
 
-    private static readonly ConcurrentDictionary<string, Regex> Kept = [];
+    private static readonly ConcurrentDictionary<string, Regex> PatternCache = [];
 
-    private static readonly (string Go, string DotNet)[] Spellings =
+    private static readonly (string Go, string DotNet)[] SyntaxTranslations =
     [
         ("(?P<", "(?<"),
         (@"\_", "_"),
@@ -40,18 +40,18 @@ internal static partial class GoRegex
     /// <exception cref="EvaluationException">The pattern is invalid or not supported.</exception>
     public static Regex Parse(string pattern)
     {
-        if (Kept.Count > MaxKept)
+        if (PatternCache.Count > MaxCachedPatterns)
         {
-            Kept.Clear();
+            PatternCache.Clear();
         }
 
         try
         {
-            return Kept.GetOrAdd(pattern, go =>
+            return PatternCache.GetOrAdd(pattern, go =>
                 new(
-                    Spellings.Aggregate(go, (text, s) => text.Replace(s.Go, s.DotNet, StringComparison.Ordinal)),
+                    SyntaxTranslations.Aggregate(go, (text, s) => text.Replace(s.Go, s.DotNet, StringComparison.Ordinal)),
                     RegexOptions.NonBacktracking,
-                    Timeout
+                    MatchTimeout
                 )
             );
         }
@@ -63,16 +63,16 @@ internal static partial class GoRegex
 
     /// <summary>Compiles a pattern, and charges the budget for compiling it and for one pass over the text.</summary>
     /// <exception cref="EvaluationException">The pattern is invalid, or the budget is exhausted.</exception>
-    public static Regex Prepare(string pattern, string text, Budget budget)
+    public static Regex ParseAndCharge(string pattern, string text, EvaluationBudget budget)
     {
         // The cost depends on the patterns that this unit has used, not on the cache, whose content depends on earlier scans.
-        var isNew = budget.Patterns.Add(pattern) || budget.Patterns.Count > MaxKept;
-        budget.Spend((isNew ? StepsOfPattern : 0) + text.Length + 20);
+        var isNew = budget.ChargedPatterns.Add(pattern) || budget.ChargedPatterns.Count > MaxCachedPatterns;
+        budget.Spend((isNew ? StepsPerCompiledPattern : 0) + text.Length + 20);
         return Parse(pattern);
     }
 
     /// <summary>Compiles a glob. <c>**</c> matches across folders at any position, and braces list alternatives.</summary>
-    public static Regex Glob(string pattern) =>
+    public static Regex ParseGlob(string pattern) =>
         Parse(
             "^"
                 + string.Concat(
@@ -97,12 +97,12 @@ internal static partial class GoRegex
         );
 
     /// <summary>Enumerates matches. As in Go, an empty match directly after the previous match is skipped.</summary>
-    public static IEnumerable<Match> Matches(Regex pattern, string text, Budget budget)
+    public static IEnumerable<Match> FindMatches(Regex pattern, string text, EvaluationBudget budget)
     {
         var end = -1;
         for (var match = pattern.Match(text); match.Success; end = match.Index + match.Length, match = match.NextMatch())
         {
-            budget.Spend(Budget.StepsOfValue * match.Groups.Count);
+            budget.Spend(EvaluationBudget.StepsPerValue * match.Groups.Count);
             if (match.Length > 0 || match.Index != end)
             {
                 yield return match;
@@ -110,11 +110,11 @@ internal static partial class GoRegex
         }
     }
 
-    /// <summary>Splits the text at its first <paramref name="matches"/> matches.</summary>
-    public static IEnumerable<string> Between(Regex pattern, string text, int matches, Budget budget)
+    /// <summary>Splits the text at its first <paramref name="maxMatches"/> matches.</summary>
+    public static IEnumerable<string> SplitAtMatches(Regex pattern, string text, int maxMatches, EvaluationBudget budget)
     {
         var start = 0;
-        foreach (var match in Matches(pattern, text, budget).Take(matches))
+        foreach (var match in FindMatches(pattern, text, budget).Take(maxMatches))
         {
             yield return text[start..match.Index];
             start = match.Index + match.Length;
@@ -128,11 +128,12 @@ internal static partial class GoRegex
     /// <param name="replacement">The replacement pattern.</param>
     /// <param name="text">The text that was searched.</param>
     /// <param name="budget">The budget of the unit.</param>
-    public static string Substitute(Match match, string replacement, string text, Budget budget)
+    public static string ExpandReplacement(Match match, string replacement, string text, EvaluationBudget budget)
     {
-        var ofWholeText = replacement.AsSpan().Count("$_") + replacement.AsSpan().Count("$`") + replacement.AsSpan().Count("$'");
+        var wholeTextReferences =
+            replacement.AsSpan().Count("$_") + replacement.AsSpan().Count("$`") + replacement.AsSpan().Count("$'");
         budget.SpendOnText(
-            replacement.Length + ((double)replacement.Count('$') * match.Length) + ((double)ofWholeText * text.Length)
+            replacement.Length + ((double)replacement.Count('$') * match.Length) + ((double)wholeTextReferences * text.Length)
         );
         return match.Result(replacement);
     }
@@ -142,5 +143,5 @@ internal static partial class GoRegex
         @"^((?<scheme>[^:/?#]+):(?<opaque>[^/?#][^?#]*)?)?(//((?<userinfo>[^/@]*)@)?(?<host>(?<hostname>[^/:?#]*)[^/?#]*))?(?<path>[^?#]*)(\?(?<query>[^#]*))?(#(?<fragment>.*))?",
         RegexOptions.ExplicitCapture
     )]
-    public static partial Regex Url();
+    public static partial Regex GetUrlRegex();
 }

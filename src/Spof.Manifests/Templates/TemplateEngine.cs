@@ -8,21 +8,21 @@ namespace Spof.Manifests.Templates;
 /// everything that the branch writes or assigns is marked as unknown. A value that Go would reject only because of its type is
 /// converted instead.
 /// </summary>
-internal sealed class TemplateEngine(Budget budget)
+internal sealed class TemplateEngine(EvaluationBudget budget)
 {
     /// <summary>The text that Go writes for a nil value. Helm removes it from the final output.</summary>
-    private const string NoValue = "<no value>";
+    private const string NoValueMarker = "<no value>";
 
     /// <summary>The limit on nested expressions, counted across all templates that include each other.</summary>
-    private const int MaxExpressionDepth = 10 * Budget.MaxDepth;
+    private const int MaxExpressionDepth = 10 * EvaluationBudget.MaxDepth;
 
-    private const int VariablesAStep = 16;
+    private const int VariablesPerStep = 16;
 
     /// <summary>
     /// The prefixes of error messages that can quote the template, each with a replacement that quotes nothing. The
     /// replacement is used when the template text came from a value.
     /// </summary>
-    private static readonly (string Prefix, string Replacement)[] Faults =
+    private static readonly (string Prefix, string Replacement)[] RedactedErrorMessages =
     [
         ("undefined function", "uses an undefined function"),
         ("undefined variable", "uses an undefined variable"),
@@ -35,34 +35,34 @@ internal sealed class TemplateEngine(Budget budget)
         ("", "fails"),
     ];
 
-    private readonly Dictionary<string, List<Statement>> _templates = [];
+    private readonly Dictionary<string, List<TemplateStatement>> _templates = [];
 
     /// <summary>
     /// The templates that <c>tpl</c> parsed from values. Messages never quote them: a password may contain "{{".
     /// </summary>
-    private readonly HashSet<List<Statement>> _ofValues = [];
+    private readonly HashSet<List<TemplateStatement>> _templatesFromValues = [];
 
     private readonly TemplateFunctions _functions = new(budget);
-    private Doubt? _doubt;
-    private int _depth;
+    private UnknownValueInfo? _unknownCondition;
+    private int _includeDepth;
     private int _expressionDepth;
-    private bool _isInValue;
-    private bool _isInSecret;
+    private bool _isInTemplateFromValue;
+    private bool _isRenderingSecret;
 
     /// <summary>The position of the statement that is being executed.</summary>
-    public SourcePosition At { get; private set; } = new("", 1);
+    public SourcePosition CurrentPosition { get; private set; } = new("", 1);
 
     /// <summary>The conditions that depended on an unknown value, by position.</summary>
-    public Dictionary<SourcePosition, Doubt> OpenConditions { get; } = [];
+    public Dictionary<SourcePosition, UnknownValueInfo> UnknownConditions { get; } = [];
 
     /// <summary>
     /// The messages of <c>required</c> calls whose value is missing, by position. A deployment pipeline often supplies such
     /// values, so rendering continues with an unknown value.
     /// </summary>
-    public Dictionary<SourcePosition, string> Missing { get; } = [];
+    public Dictionary<SourcePosition, string> MissingRequiredValues { get; } = [];
 
     /// <summary>Registers named templates. A later definition replaces an earlier one, unless the later one is empty.</summary>
-    public void Define(Dictionary<string, List<Statement>> templates)
+    public void DefineTemplates(Dictionary<string, List<TemplateStatement>> templates)
     {
         foreach (var (name, body) in templates.Where(t => t.Value.Count > 0 || !_templates.ContainsKey(t.Key)))
         {
@@ -75,57 +75,67 @@ internal sealed class TemplateEngine(Budget budget)
     /// <param name="data">The initial value of dot.</param>
     /// <param name="isSecret">True if it renders a Secret. Messages then quote neither it nor the templates it includes.</param>
     /// <exception cref="EvaluationException">The template fails or exceeds a limit.</exception>
-    public Value Render(string name, Value data, bool isSecret = false) => Guarded(() => Include(name, data), isSecret);
+    public Value Render(string name, Value data, bool isSecret = false) =>
+        RenderWithErrorHandling(() => IncludeTemplate(name, data), isSecret);
 
     /// <summary>Parses a string as a template and renders it.</summary>
     /// <exception cref="EvaluationException">The template fails or exceeds a limit.</exception>
-    public Value RenderText(Value text, Value data) => Guarded(() => Expand(text, data));
+    public Value RenderText(Value text, Value data) => RenderWithErrorHandling(() => ExpandTemplateText(text, data));
 
-    private static Value WithoutNoValue(Value text) =>
+    private static Value RemoveNoValueMarkers(Value text) =>
         text with
         {
-            Data = (text.Text ?? "").Replace(NoValue, "", StringComparison.Ordinal),
+            Data = (text.Text ?? "").Replace(NoValueMarker, "", StringComparison.Ordinal),
         };
 
-    private Value Guarded(Func<Value> render, bool isSecret = false)
+    private Value RenderWithErrorHandling(Func<Value> render, bool isSecret = false)
     {
-        (_depth, _expressionDepth, _doubt, _isInValue, _isInSecret) = (0, 0, null, false, isSecret);
+        (_includeDepth, _expressionDepth, _unknownCondition, _isInTemplateFromValue, _isRenderingSecret) = (
+            0,
+            0,
+            null,
+            false,
+            isSecret
+        );
         try
         {
-            return WithoutNoValue(render());
+            return RemoveNoValueMarkers(render());
         }
-        catch (EvaluationException failure) when (_isInValue && !failure.IsFinal)
+        catch (EvaluationException failure) when (_isInTemplateFromValue && !failure.IsFatal)
         {
             throw new EvaluationException(
-                $"error calling tpl: its text {Faults.First(f => failure.Message.StartsWith(f.Prefix, StringComparison.Ordinal)).Replacement}",
-                failure.At ?? At
+                $"error calling tpl: its text {RedactedErrorMessages.First(f => failure.Message.StartsWith(f.Prefix, StringComparison.Ordinal)).Replacement}",
+                failure.Position ?? CurrentPosition
             );
         }
-        catch (EvaluationException failure) when (failure.At is null)
+        catch (EvaluationException failure) when (failure.Position is null)
         {
-            throw new EvaluationException(failure.Message, At) { IsFinal = failure.IsFinal };
+            throw new EvaluationException(failure.Message, CurrentPosition) { IsFatal = failure.IsFatal };
         }
     }
 
-    private Value Include(string name, Value data) =>
-        Run(_templates.GetValueOrDefault(name) ?? throw new EvaluationException("no template of that name is defined"), data);
+    private Value IncludeTemplate(string name, Value data) =>
+        RunTemplate(
+            _templates.GetValueOrDefault(name) ?? throw new EvaluationException("no template of that name is defined"),
+            data
+        );
 
-    private Value Expand(Value text, Value data, bool isValue = false)
+    private Value ExpandTemplateText(Value text, Value data, bool isFromValue = false)
     {
         budget.SpendOnText(text.Text?.Length ?? 0);
         if (text.Text?.Contains("{{", StringComparison.Ordinal) != true)
         {
-            return text.Or("");
+            return text.DefaultIfNull("");
         }
 
         budget.Spend(text.Text.Length / 4);
         var contentLineOffset = text.IsBlock ? 1 : 0;
-        var start = text is { Lines: null, At: { } at } ? at with { Line = at.Line + contentLineOffset } : At;
+        var start = text is { LineOrigins: null, At: { } at } ? at with { Line = at.Line + contentLineOffset } : CurrentPosition;
         var parsed = TemplateParser.Parse("", text.Text, start);
-        Define(parsed);
-        _ofValues.UnionWith(parsed.Values.Where(_ => isValue));
-        var rendered = WithoutNoValue(Run(parsed[""], data));
-        if (text.Lines is not { } sourceLines)
+        DefineTemplates(parsed);
+        _templatesFromValues.UnionWith(parsed.Values.Where(_ => isFromValue));
+        var rendered = RemoveNoValueMarkers(RunTemplate(parsed[""], data));
+        if (text.LineOrigins is not { } sourceLines)
         {
             return rendered.Unknown is null && text.Unknown is not null ? text with { Data = rendered.Data } : rendered;
         }
@@ -133,46 +143,62 @@ internal sealed class TemplateEngine(Budget budget)
         return rendered with
         {
             Unknown = rendered.Unknown ?? text.Unknown,
-            Lines = [.. rendered.Lines!.Select(MapToSourceLine)],
+            LineOrigins = [.. rendered.LineOrigins!.Select(MapToSourceLine)],
         };
 
         LineOrigin MapToSourceLine(LineOrigin line)
         {
-            var source = sourceLines[Math.Clamp((line.At?.Line ?? 0) - At.Line, 0, sourceLines.Count - 1)];
+            var source = sourceLines[
+                Math.Clamp((line.TemplatePosition?.Line ?? 0) - CurrentPosition.Line, 0, sourceLines.Count - 1)
+            ];
             return source with { Unknown = source.Unknown ?? line.Unknown };
         }
     }
 
-    private Value Run(List<Statement> body, Value data)
+    private Value RunTemplate(List<TemplateStatement> body, Value data)
     {
-        var (frame, caller, wasInValue) = (new Frame(new(), [("$", data)], budget), At, _isInValue);
-        _isInValue = _ofValues.Contains(body);
-        _depth = _depth < Budget.MaxDepth ? _depth + 1 : throw EvaluationException.TooDeep();
+        var (frame, caller, wasInValue) = (
+            new TemplateFrame(new(), [("$", data)], budget),
+            CurrentPosition,
+            _isInTemplateFromValue
+        );
+        _isInTemplateFromValue = _templatesFromValues.Contains(body);
+        _includeDepth =
+            _includeDepth < EvaluationBudget.MaxDepth ? _includeDepth + 1 : throw EvaluationException.CreateDepthLimitExceeded();
         Execute(body, data, frame);
-        (_depth, At, _isInValue) = (_depth - 1, caller, wasInValue);
+        (_includeDepth, CurrentPosition, _isInTemplateFromValue) = (_includeDepth - 1, caller, wasInValue);
         return frame.Output.ToValue();
     }
 
     /// <summary>Executes statements. Returns the <c>break</c> or <c>continue</c> that ended them early, or null.</summary>
-    private Statement.Jump? Execute(List<Statement> statements, Value dot, Frame frame)
+    private TemplateStatement.Jump? Execute(List<TemplateStatement> statements, Value dot, TemplateFrame frame)
     {
         foreach (var statement in statements)
         {
-            At = statement.At;
+            CurrentPosition = statement.At;
             switch (statement)
             {
-                case Statement.Text text:
-                    frame.Output.Write(Paid(text.Content), line =>
-                        new(line == 0 ? At : new(At.Path, At.Line + line), null, _doubt)
+                case TemplateStatement.Text text:
+                    frame.Output.Write(ChargeForOutput(text.Content), line =>
+                        new(
+                            line == 0 ? CurrentPosition : new(CurrentPosition.Path, CurrentPosition.Line + line),
+                            null,
+                            _unknownCondition
+                        )
                     );
                     break;
-                case Statement.Action action
+                case TemplateStatement.Action action
                     when Evaluate(action.Pipeline, dot, frame) is var value && action.Pipeline.Variables.Length == 0:
-                    frame.Output.Write(Paid(value.IsNull ? NoValue : GoText.Print(budget.Walk(value))), value, At, _doubt);
+                    frame.Output.Write(
+                        ChargeForOutput(value.IsNull ? NoValueMarker : GoFormatter.Print(budget.SpendOnTraversal(value))),
+                        value,
+                        CurrentPosition,
+                        _unknownCondition
+                    );
                     break;
-                case Statement.Jump jump:
+                case TemplateStatement.Jump jump:
                     return jump;
-                case Statement.Control control when Execute(control, dot, frame) is { } inner:
+                case TemplateStatement.Control control when Execute(control, dot, frame) is { } inner:
                     return inner;
             }
         }
@@ -180,69 +206,73 @@ internal sealed class TemplateEngine(Budget budget)
         return null;
     }
 
-    private string Paid(string text)
+    private string ChargeForOutput(string text)
     {
         budget.SpendOnText(text.Length);
         budget.Spend(1 + text.AsSpan().Count('\n'));
         return text;
     }
 
-    private Statement.Jump? Execute(Statement.Control control, Value dot, Frame frame)
+    private TemplateStatement.Jump? Execute(TemplateStatement.Control control, Value dot, TemplateFrame frame)
     {
-        var (variables, doubt) = (frame.Variables.Count, _doubt);
+        var (variableCount, outerUnknownCondition) = (frame.Variables.Count, _unknownCondition);
         var value = Evaluate(control.Pipeline, dot, frame);
-        if (DoubtOfTruth(value) is { } open)
+        if (GetUnknownTruthinessReason(value) is { } unknown)
         {
-            OpenConditions[control.At] = _doubt = new(open.Reason);
-            DoubtWhatMayChange(control, frame);
+            UnknownConditions[control.At] = _unknownCondition = new(unknown.Reason);
+            MarkBranchEffectsUnknown(control, frame);
         }
 
-        Statement.Jump? jump = null;
-        if (!value.IsTrue())
+        TemplateStatement.Jump? jump = null;
+        if (!value.IsTruthy())
         {
-            jump = Execute(control.Otherwise, dot, frame);
+            jump = Execute(control.ElseBody, dot, frame);
         }
         else if (control.Keyword == "range")
         {
-            Loop(control, value, frame);
+            ExecuteRange(control, value, frame);
         }
         else
         {
             jump = Execute(control.Body, control.Keyword == "with" ? value : dot, frame);
         }
 
-        frame.KeepVariables(variables);
-        _doubt = doubt;
+        frame.TruncateVariables(variableCount);
+        _unknownCondition = outerUnknownCondition;
         return jump;
     }
 
     /// <summary>
     /// Marks as unknown the variables that either branch assigns, and the current line if the body continues it.
     /// </summary>
-    private void DoubtWhatMayChange(Statement.Control control, Frame frame)
+    private void MarkBranchEffectsUnknown(TemplateStatement.Control control, TemplateFrame frame)
     {
-        foreach (var statement in control.Body.Concat(control.Otherwise))
+        foreach (var statement in control.Body.Concat(control.ElseBody))
         {
             budget.Spend();
-            if (statement is Statement.Control inner)
+            if (statement is TemplateStatement.Control inner)
             {
-                DoubtWhatMayChange(inner, frame);
+                MarkBranchEffectsUnknown(inner, frame);
             }
             else if (
-                statement is Statement.Action { Pipeline: { Declares: false, Variables: [var name] } }
-                && frame.Find(name) >= 0
+                statement is TemplateStatement.Action { Pipeline: { IsDeclaration: false, Variables: [var name] } }
+                && frame.FindVariableIndex(name) >= 0
             )
             {
-                frame[name] = frame[name].DependingOn(_doubt);
+                frame[name] = frame[name].WithUnknownReason(_unknownCondition);
             }
         }
 
         if (
             control.Body
-            is [Statement.Text { Content: not ['\r' or '\n', ..] } or Statement.Action { Pipeline.Variables: [] }, ..]
+            is [
+                TemplateStatement.Text { Content: not ['\r' or '\n', ..] }
+                or TemplateStatement.Action { Pipeline.Variables: [] },
+                ..,
+            ]
         )
         {
-            frame.Output.Write("", _ => new(null, null, _doubt));
+            frame.Output.Write("", _ => new(null, null, _unknownCondition));
         }
     }
 
@@ -250,28 +280,29 @@ internal sealed class TemplateEngine(Budget budget)
     /// Returns the reason why a value's truthiness is unknown, or null. Generated text and text with at least one known line
     /// are known to be non-empty.
     /// </summary>
-    private static Doubt? DoubtOfTruth(Value value) =>
-        value.Unknown == TemplateFunctions.Generated || value.Lines?.Any(l => l is { At: not null, Unknown: null }) == true
+    private static UnknownValueInfo? GetUnknownTruthinessReason(Value value) =>
+        value.Unknown == TemplateFunctions.GeneratedAtInstallReason
+        || value.LineOrigins?.Any(l => l is { TemplatePosition: not null, Unknown: null }) == true
             ? null
             : value.Unknown;
 
-    private void Loop(Statement.Control loop, Value over, Frame frame)
+    private void ExecuteRange(TemplateStatement.Control loop, Value collection, TemplateFrame frame)
     {
-        var variables = frame.Variables.Count;
-        IEnumerable<(Value Key, Value Item)> rounds = over.Data switch
+        var variableCount = frame.Variables.Count;
+        IEnumerable<(Value Key, Value Item)> iterations = collection.Data switch
         {
-            ValueMap map => map.Sorted.Select(e => ((Value)e.Key, e.Value)),
+            ValueMap map => map.SortedEntries.Select(e => ((Value)e.Key, e.Value)),
             List<Value> items => items.Select((item, i) => ((Value)(long)i, item)),
             long count => Enumerable
                 .Range(0, (int)Math.Clamp(count, 0, int.MaxValue))
                 .Select(i => ((Value)(long)i, (Value)(long)i)),
-            _ => throw new EvaluationException($"range can't iterate over a {over.Kind()}"),
+            _ => throw new EvaluationException($"range can't iterate over a {collection.GetGoKind()}"),
         };
-        budget.Spend(over.Map?.Count ?? 0);
-        foreach (var (key, item) in rounds)
+        budget.Spend(collection.Map?.Count ?? 0);
+        foreach (var (key, item) in iterations)
         {
             budget.Spend();
-            frame.KeepVariables(variables);
+            frame.TruncateVariables(variableCount);
             var names = loop.Pipeline.Variables;
             for (var i = 0; i < names.Length; i++)
             {
@@ -285,92 +316,96 @@ internal sealed class TemplateEngine(Budget budget)
         }
     }
 
-    private Value Evaluate(Expression expression, Value dot, Frame frame)
+    private Value Evaluate(TemplateExpression expression, Value dot, TemplateFrame frame)
     {
         budget.Spend();
         var value =
-            ++_expressionDepth > MaxExpressionDepth ? throw EvaluationException.TooDeep() : Compute(expression, dot, frame);
+            ++_expressionDepth > MaxExpressionDepth
+                ? throw EvaluationException.CreateDepthLimitExceeded()
+                : EvaluateCore(expression, dot, frame);
         _expressionDepth--;
         return value;
     }
 
-    private Value Compute(Expression expression, Value dot, Frame frame)
+    private Value EvaluateCore(TemplateExpression expression, Value dot, TemplateFrame frame)
     {
         switch (expression)
         {
-            case Expression.Literal literal:
+            case TemplateExpression.Literal literal:
                 return literal.Value;
-            case Expression.Variable variable:
+            case TemplateExpression.Variable variable:
                 return frame[variable.Name];
-            case Expression.Pipeline pipeline:
+            case TemplateExpression.Pipeline pipeline:
                 var value = Evaluate(pipeline.Value, dot, frame);
                 foreach (var name in pipeline.Variables)
                 {
-                    if (pipeline.Declares)
+                    if (pipeline.IsDeclaration)
                     {
                         frame.Variables.Add((name, value));
                     }
                     else
                     {
-                        frame[name] = value.DependingOn(_doubt);
+                        frame[name] = value.WithUnknownReason(_unknownCondition);
                     }
                 }
 
                 return value;
-            case Expression.Call { Target: null, Name: "and" or "or" } logic:
-                return ShortCircuit(logic, dot, frame);
-            case Expression.Call call:
+            case TemplateExpression.Call { Target: null, Name: "and" or "or" } logic:
+                return EvaluateLogicalOperator(logic, dot, frame);
+            case TemplateExpression.Call call:
                 Value[] arguments = call.Arguments.Length == 0 ? [] : EvaluateAll(call.Arguments, dot, frame);
-                return Call(call, call.Target is null ? null : Evaluate(call.Target, dot, frame), arguments);
+                return EvaluateCall(call, call.Target is null ? null : Evaluate(call.Target, dot, frame), arguments);
             default:
                 return dot;
         }
     }
 
-    private Value[] EvaluateAll(Expression[] expressions, Value dot, Frame frame) =>
+    private Value[] EvaluateAll(TemplateExpression[] expressions, Value dot, TemplateFrame frame) =>
         Array.ConvertAll(expressions, e => Evaluate(e, dot, frame));
 
     /// <summary>Evaluates <c>and</c> or <c>or</c>. A known Boolean that decides the result overrides earlier unknowns.</summary>
-    private Value ShortCircuit(Expression.Call logic, Value dot, Frame frame)
+    private Value EvaluateLogicalOperator(TemplateExpression.Call call, Value dot, TemplateFrame frame)
     {
-        var (value, doubt) = (Value.Null, default(Doubt));
-        foreach (var operand in logic.Arguments)
+        var (value, unknown) = (Value.Null, default(UnknownValueInfo));
+        foreach (var operand in call.Arguments)
         {
             value = Evaluate(operand, dot, frame);
-            if (value.IsTrue() == (logic.Name == "or"))
+            if (value.IsTruthy() == (call.Name == "or"))
             {
-                return value.Data is bool ? value : value.DependingOn(doubt);
+                return value.Data is bool ? value : value.WithUnknownReason(unknown);
             }
 
-            doubt ??= value.Unknown;
+            unknown ??= value.Unknown;
         }
 
-        return value.DependingOn(doubt);
+        return value.WithUnknownReason(unknown);
     }
 
-    private Value Call(Expression.Call call, Value? target, Value[] arguments)
+    private Value EvaluateCall(TemplateExpression.Call call, Value? target, Value[] arguments)
     {
         try
         {
             return (target, call.Name, arguments) switch
             {
                 ({ Map: { } map }, _, _) => (
-                    map.GetValueOrDefault(call.Name) ?? map.Methods?.Invoke(call.Name, arguments) ?? OfValues(call.Name, target)
-                ).DependingOn(target.Unknown),
+                    map.GetValueOrDefault(call.Name)
+                    ?? map.MethodInvoker?.Invoke(call.Name, arguments)
+                    ?? CallHelmValuesMethod(call.Name, target)
+                ).WithUnknownReason(target.Unknown),
                 ({ Unknown: not null }, _, _) => target,
-                ({ IsNull: true }, _, _) => call.Target is Expression.Call
-                    ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{Quote(call.Name)}")
+                ({ IsNull: true }, _, _) => call.Target is TemplateExpression.Call
+                    ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{MaskIfSecret(call.Name)}")
                     : target,
                 (not null, _, _) => throw new EvaluationException(
-                    $"can't evaluate field {Quote(call.Name)} in type {target.Kind()}"
+                    $"can't evaluate field {MaskIfSecret(call.Name)} in type {target.GetGoKind()}"
                 ),
                 (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => throw new EvaluationException(
-                    $"no template \"{Shown(call.Arguments[0])}\" is defined"
+                    $"no template \"{GetRedactedMessage(call.Arguments[0])}\" is defined"
                 ),
-                (_, "include", [var name, var data]) => Include(name.Text ?? "", data),
-                (_, "tpl", [var text, var data]) => Expand(text, data, isValue: true),
+                (_, "include", [var name, var data]) => IncludeTemplate(name.Text ?? "", data),
+                (_, "tpl", [var text, var data]) => ExpandTemplateText(text, data, isFromValue: true),
                 (_, "required", [_, { Data: not (null or "") } or { Unknown: not null }]) => arguments[1],
-                (_, "required", [_, _]) => Miss(call.Arguments[0]),
+                (_, "required", [_, _]) => RecordMissingRequiredValue(call.Arguments[0]),
                 (_, "fail", [_, ..]) => throw new EvaluationException("execution error: the template calls 'fail'"),
                 _ => _functions.Call(call.Name, arguments),
             };
@@ -381,7 +416,7 @@ internal sealed class TemplateEngine(Budget budget)
         }
     }
 
-    private Value OfValues(string method, Value map) =>
+    private Value CallHelmValuesMethod(string method, Value map) =>
         method switch
         {
             "AsMap" => map,
@@ -389,49 +424,53 @@ internal sealed class TemplateEngine(Budget budget)
             _ => Value.Null,
         };
 
-    private Value Miss(Expression message)
+    private Value RecordMissingRequiredValue(TemplateExpression message)
     {
-        Missing[At] = _isInValue
+        MissingRequiredValues[CurrentPosition] = _isInTemplateFromValue
             ? "error calling tpl: its text requires a value that is not set"
-            : "execution error: " + Shown(message);
-        return new((object)Doubt.StandIn) { Unknown = new("a value that the chart requires is not set") };
+            : "execution error: " + GetRedactedMessage(message);
+        return new((object)UnknownValueInfo.PlaceholderText) { Unknown = new("a value that the chart requires is not set") };
     }
 
-    private string Quote(string word) => _isInSecret ? Redaction.Mask : word;
+    private string MaskIfSecret(string word) => _isRenderingSecret ? Redaction.Mask : word;
 
     /// <summary>Returns only the literal text of a message expression, because its computed parts may contain secrets.</summary>
-    private string Shown(Expression message) =>
+    private string GetRedactedMessage(TemplateExpression message) =>
         message switch
         {
-            _ when _isInSecret => Redaction.Mask,
-            Expression.Literal { Value.Text: { } text } => Redaction.Text(
+            _ when _isRenderingSecret => Redaction.Mask,
+            TemplateExpression.Literal { Value.Text: { } text } => Redaction.RedactText(
                 text[..Math.Min(text.Length, 200)].ReplaceLineEndings(" ").Trim()
             ),
-            Expression.Pipeline pipeline => Shown(pipeline.Value),
-            Expression.Call { Name: "printf" or "print", Arguments: [var format, ..] } => Shown(format),
+            TemplateExpression.Pipeline pipeline => GetRedactedMessage(pipeline.Value),
+            TemplateExpression.Call { Name: "printf" or "print", Arguments: [var format, ..] } => GetRedactedMessage(format),
             _ => "(a computed string)",
         };
 
     /// <summary>Holds the output and the variables of one template invocation. The innermost variable is last.</summary>
-    private sealed record Frame(RenderedText Output, List<(string Name, Value Value)> Variables, Budget Budget)
+    private sealed record TemplateFrame(
+        RenderedTextBuilder Output,
+        List<(string Name, Value Value)> Variables,
+        EvaluationBudget Budget
+    )
     {
         public Value this[string name]
         {
-            get => Variables[IndexOf(name)].Value;
-            set => Variables[IndexOf(name)] = (name, value);
+            get => Variables[GetVariableIndex(name)].Value;
+            set => Variables[GetVariableIndex(name)] = (name, value);
         }
 
-        public void KeepVariables(int count) => Variables.RemoveRange(count, Variables.Count - count);
+        public void TruncateVariables(int count) => Variables.RemoveRange(count, Variables.Count - count);
 
         /// <summary>Returns the index of the innermost variable of that name, or -1.</summary>
-        public int Find(string name)
+        public int FindVariableIndex(string name)
         {
             var index = Variables.FindLastIndex(v => v.Name == name);
-            Budget.Spend((Variables.Count - index) / VariablesAStep);
+            Budget.Spend((Variables.Count - index) / VariablesPerStep);
             return index;
         }
 
-        private int IndexOf(string name) =>
-            Find(name) is >= 0 and var at ? at : throw new EvaluationException("undefined variable");
+        private int GetVariableIndex(string name) =>
+            FindVariableIndex(name) is >= 0 and var at ? at : throw new EvaluationException("undefined variable");
     }
 }

@@ -7,172 +7,178 @@ namespace Spof.Manifests.Templates;
 /// <summary>Parses Go's <c>text/template</c> language.</summary>
 internal sealed class TemplateParser
 {
-    private static readonly char[] Spaces = [' ', '\t', '\r', '\n'];
+    private static readonly char[] WhitespaceCharacters = [' ', '\t', '\r', '\n'];
 
-    private readonly Dictionary<string, List<Statement>> _defined = [];
+    private readonly Dictionary<string, List<TemplateStatement>> _definedTemplates = [];
     private readonly string _text;
     private SourcePosition _position;
-    private int _counted;
-    private int _at;
+    private int _linesCountedUpTo;
+    private int _offset;
     private int _depth;
 
     private TemplateParser(string text, SourcePosition start) => (_text, _position) = (text, start);
 
-    private char Next => _at < _text.Length ? _text[_at] : throw Error("unclosed action");
+    private char CurrentCharacter => _offset < _text.Length ? _text[_offset] : throw CreateParseError("unclosed action");
 
-    private ReadOnlySpan<char> Rest => _text.AsSpan(_at);
+    private ReadOnlySpan<char> RemainingText => _text.AsSpan(_offset);
 
-    private bool IsAtClose => Rest is ['}', '}', ..] or ['-', '}', '}', ..];
+    private bool IsAtActionEnd => RemainingText is ['}', '}', ..] or ['-', '}', '}', ..];
 
     /// <summary>Returns the templates that the text defines, plus the text itself under the given name.</summary>
     /// <exception cref="EvaluationException">The text is not a valid template.</exception>
-    public static Dictionary<string, List<Statement>> Parse(string name, string text, SourcePosition start)
+    public static Dictionary<string, List<TemplateStatement>> Parse(string name, string text, SourcePosition start)
     {
         var parser = new TemplateParser(text, start);
-        parser._defined[name] = parser.ReadUntil(out var end);
-        return end is null ? parser._defined : throw parser.Error($"unexpected {{{{{end}}}}}");
+        parser._definedTemplates[name] = parser.ReadStatements(out var end);
+        return end is null ? parser._definedTemplates : throw parser.CreateParseError($"unexpected {{{{{end}}}}}");
     }
 
-    private SourcePosition Here()
+    private SourcePosition GetCurrentPosition()
     {
-        var lines = _text.AsSpan(_counted, _at - _counted).Count('\n');
-        _counted = _at;
+        var lines = _text.AsSpan(_linesCountedUpTo, _offset - _linesCountedUpTo).Count('\n');
+        _linesCountedUpTo = _offset;
         return lines == 0 ? _position : _position = _position with { Line = _position.Line + lines };
     }
 
-    private EvaluationException Error(string message) => new("parse error: " + message, Here());
+    private EvaluationException CreateParseError(string message) => new("parse error: " + message, GetCurrentPosition());
 
     /// <summary>Reads statements up to an <c>end</c> or <c>else</c> keyword, or to the end of the text.</summary>
-    private List<Statement> ReadUntil(out string? end)
+    private List<TemplateStatement> ReadStatements(out string? terminator)
     {
-        var statements = new List<Statement>();
-        while (ReadText(statements))
+        var statements = new List<TemplateStatement>();
+        while (ReadTextBeforeAction(statements))
         {
-            if (Take("/*"))
+            if (TryConsume("/*"))
             {
-                _at += Rest.IndexOf("*/") is >= 0 and var length ? length + 2 : throw Error("unclosed comment");
-                Close();
+                _offset += RemainingText.IndexOf("*/") is >= 0 and var length
+                    ? length + 2
+                    : throw CreateParseError("unclosed comment");
+                ReadActionEnd();
                 continue;
             }
 
-            var (at, start, word) = (Here(), _at, Word());
+            var (at, start, word) = (GetCurrentPosition(), _offset, ReadWord());
             if (word is "end" or "else")
             {
-                end = word;
+                terminator = word;
                 return statements;
             }
 
-            Descend();
+            EnterNestedLevel();
             statements.AddRange(ReadAction(at, start, word));
             _depth--;
         }
 
-        end = null;
+        terminator = null;
         return statements;
     }
 
     /// <summary>Reads literal text and the opening delimiter of the next action. Returns false at the end of the text.</summary>
-    private bool ReadText(List<Statement> statements)
+    private bool ReadTextBeforeAction(List<TemplateStatement> statements)
     {
-        var length = Rest.IndexOf("{{");
-        var trims = length >= 0 && Rest[length..] is [_, _, '-', ' ' or '\t' or '\r' or '\n', ..];
-        var content = length < 0 ? Rest : Rest[..length];
-        if (trims)
+        var length = RemainingText.IndexOf("{{");
+        var hasTrimMarker = length >= 0 && RemainingText[length..] is [_, _, '-', ' ' or '\t' or '\r' or '\n', ..];
+        var content = length < 0 ? RemainingText : RemainingText[..length];
+        if (hasTrimMarker)
         {
-            content = content.TrimEnd(Spaces);
+            content = content.TrimEnd(WhitespaceCharacters);
         }
 
         if (!content.IsEmpty)
         {
-            statements.Add(new Statement.Text(Here(), content.ToString()));
+            statements.Add(new TemplateStatement.Text(GetCurrentPosition(), content.ToString()));
         }
 
-        var delimiterLength = trims ? 3 : 2;
-        _at = length < 0 ? _text.Length : _at + length + delimiterLength;
+        var delimiterLength = hasTrimMarker ? 3 : 2;
+        _offset = length < 0 ? _text.Length : _offset + length + delimiterLength;
         return length >= 0;
     }
 
-    private Statement[] ReadAction(SourcePosition at, int start, string word)
+    private TemplateStatement[] ReadAction(SourcePosition at, int start, string word)
     {
         switch (word)
         {
             case "if" or "with" or "range":
                 return [ReadControl(at, word)];
             case "break" or "continue":
-                Close();
-                return [new Statement.Jump(at, word == "break")];
+                ReadActionEnd();
+                return [new TemplateStatement.Jump(at, word == "break")];
             case "define" or "block" or "template":
                 SkipSpaces();
-                var name = Quoted();
+                var name = ReadQuotedString();
                 SkipSpaces();
-                Expression data = IsAtClose ? new Expression.Literal(Value.Null) : ReadPipeline();
-                Close();
+                TemplateExpression data = IsAtActionEnd ? new TemplateExpression.Literal(Value.Null) : ReadPipeline();
+                ReadActionEnd();
                 if (word != "template")
                 {
-                    _defined[name] = ReadToEnd();
+                    _definedTemplates[name] = ReadBlockBody();
                 }
 
                 return word == "define"
                     ? []
                     :
                     [
-                        new Statement.Action(
+                        new TemplateStatement.Action(
                             at,
-                            new([], false, new Expression.Call(null, "include", [new Expression.Literal(name), data]))
+                            new(
+                                [],
+                                false,
+                                new TemplateExpression.Call(null, "include", [new TemplateExpression.Literal(name), data])
+                            )
                         ),
                     ];
             default:
-                _at = start;
-                var action = new Statement.Action(at, ReadPipeline());
-                Close();
+                _offset = start;
+                var action = new TemplateStatement.Action(at, ReadPipeline());
+                ReadActionEnd();
                 return [action];
         }
     }
 
-    private Statement.Control ReadControl(SourcePosition at, string keyword)
+    private TemplateStatement.Control ReadControl(SourcePosition at, string keyword)
     {
         var pipeline = ReadPipeline();
-        Close();
-        var body = ReadUntil(out var end);
+        ReadActionEnd();
+        var body = ReadStatements(out var end);
         SkipSpaces();
-        if (end == "else" && !IsAtClose)
+        if (end == "else" && !IsAtActionEnd)
         {
-            Descend();
-            var chained = Word() is ("if" or "with") and var next
-                ? ReadControl(Here(), next)
-                : throw Error("unexpected word in else");
+            EnterNestedLevel();
+            var chained = ReadWord() is ("if" or "with") and var next
+                ? ReadControl(GetCurrentPosition(), next)
+                : throw CreateParseError("unexpected word in else");
             _depth--;
             return new(at, keyword, pipeline, body, [chained]);
         }
 
-        Close();
-        return new(at, keyword, pipeline, body, end == "else" ? ReadToEnd() : []);
+        ReadActionEnd();
+        return new(at, keyword, pipeline, body, end == "else" ? ReadBlockBody() : []);
     }
 
-    private List<Statement> ReadToEnd()
+    private List<TemplateStatement> ReadBlockBody()
     {
-        var body = ReadUntil(out var end);
-        Close();
-        return end == "end" ? body : throw Error("expected end");
+        var body = ReadStatements(out var end);
+        ReadActionEnd();
+        return end == "end" ? body : throw CreateParseError("expected end");
     }
 
-    private Expression.Pipeline ReadPipeline()
+    private TemplateExpression.Pipeline ReadPipeline()
     {
-        var (start, depth) = (_at, _depth);
+        var (start, depth) = (_offset, _depth);
         List<string> variables = [];
-        while ((variables.Count == 0 || Take(",")) && Take("$"))
+        while ((variables.Count == 0 || TryConsume(",")) && TryConsume("$"))
         {
-            variables.Add("$" + Word());
+            variables.Add("$" + ReadWord());
         }
 
-        var declares = Take(":=");
-        if (!declares && !Take("="))
+        var declares = TryConsume(":=");
+        if (!declares && !TryConsume("="))
         {
-            (_at, variables) = (start, []);
+            (_offset, variables) = (start, []);
         }
 
         var value = ReadCommand(null);
-        while (Take("|") && !EndsCommand())
+        while (TryConsume("|") && !IsAtCommandEnd())
         {
             value = ReadCommand(value);
         }
@@ -181,17 +187,17 @@ internal sealed class TemplateParser
         return new([.. variables], declares, value);
     }
 
-    private Expression ReadCommand(Expression? piped)
+    private TemplateExpression ReadCommand(TemplateExpression? piped)
     {
-        Descend();
-        var operands = new List<Expression>();
-        while (!EndsCommand())
+        EnterNestedLevel();
+        var operands = new List<TemplateExpression>();
+        while (!IsAtCommandEnd())
         {
             var operand = ReadTerm();
-            while (Rest is ['.', var first, ..] && (char.IsLetter(first) || first == '_'))
+            while (RemainingText is ['.', var first, ..] && (char.IsLetter(first) || first == '_'))
             {
-                _at++;
-                operand = new Expression.Call(operand, Word(), []);
+                _offset++;
+                operand = new TemplateExpression.Call(operand, ReadWord(), []);
             }
 
             operands.Add(operand);
@@ -199,52 +205,56 @@ internal sealed class TemplateParser
 
         return (operands, piped) switch
         {
-            ([], _) => throw Error("missing value for command"),
+            ([], _) => throw CreateParseError("missing value for command"),
             ([var only], null) => only,
-            ([Expression.Call call, .. var arguments], _) => call with
+            ([TemplateExpression.Call call, .. var arguments], _) => call with
             {
                 Arguments = piped is null ? [.. arguments] : [.. arguments, piped],
             },
 
             // Go reports this error only when the command is executed.
-            _ => new Expression.Call(null, "fail", [new Expression.Literal("can't give argument to non-function")]),
+            _ => new TemplateExpression.Call(
+                null,
+                "fail",
+                [new TemplateExpression.Literal("can't give argument to non-function")]
+            ),
         };
     }
 
-    private Expression ReadTerm()
+    private TemplateExpression ReadTerm()
     {
-        switch (Next)
+        switch (CurrentCharacter)
         {
             case '"' or '`':
-                return new Expression.Literal(Quoted());
+                return new TemplateExpression.Literal(ReadQuotedString());
             case '\'':
-                return new Expression.Literal((long)Quoted().FirstOrDefault());
+                return new TemplateExpression.Literal((long)ReadQuotedString().FirstOrDefault());
             case '(':
-                _at++;
+                _offset++;
                 var inner = ReadPipeline();
-                return Take(")") ? inner : throw Error("unclosed left paren");
+                return TryConsume(")") ? inner : throw CreateParseError("unclosed left paren");
             case '$':
-                _at++;
-                return new Expression.Variable("$" + Word());
-            case '.' when Rest is [_, var second, ..] && !char.IsAsciiDigit(second):
-                _at += char.IsLetter(second) || second == '_' ? 0 : 1;
-                return new Expression.Dot();
+                _offset++;
+                return new TemplateExpression.Variable("$" + ReadWord());
+            case '.' when RemainingText is [_, var second, ..] && !char.IsAsciiDigit(second):
+                _offset += char.IsLetter(second) || second == '_' ? 0 : 1;
+                return new TemplateExpression.Dot();
             case '-' or '+' or '.' or (>= '0' and <= '9'):
-                return new Expression.Literal(ParseNumber(Word(also: "+-.")));
+                return new TemplateExpression.Literal(ParseNumber(ReadWord(extraCharacters: "+-.")));
             default:
-                return Word() switch
+                return ReadWord() switch
                 {
-                    "" => throw Error("unexpected character in operand"),
-                    "nil" => new Expression.Literal(Value.Null),
-                    ("true" or "false") and var flag => new Expression.Literal(flag == "true"),
-                    var name => new Expression.Call(null, name, []),
+                    "" => throw CreateParseError("unexpected character in operand"),
+                    "nil" => new TemplateExpression.Literal(Value.Null),
+                    ("true" or "false") and var flag => new TemplateExpression.Literal(flag == "true"),
+                    var name => new TemplateExpression.Call(null, name, []),
                 };
         }
     }
 
     private Value ParseNumber(string number)
     {
-        if (YamlConversion.ParseInteger(number) is { } integer)
+        if (YamlValueConverter.ParseInteger(number) is { } integer)
         {
             return integer;
         }
@@ -257,73 +267,77 @@ internal sealed class TemplateParser
         // A hexadecimal floating-point literal, such as 0x1p-2.
         if (
             number.Split('p') is [['0', 'x', ..] digits, var power]
-            && YamlConversion.ParseInteger(digits) is { } mantissa
+            && YamlValueConverter.ParseInteger(digits) is { } mantissa
             && int.TryParse(power, CultureInfo.InvariantCulture, out var exponent)
         )
         {
             return Math.ScaleB(mantissa, exponent);
         }
 
-        throw Error("bad number syntax");
+        throw CreateParseError("bad number syntax");
     }
 
-    private string Quoted()
+    private string ReadQuotedString()
     {
-        var (quote, start) = (Next, ++_at);
-        for (var isEscaped = false; isEscaped || Next != quote; _at++)
+        var (quote, start) = (CurrentCharacter, ++_offset);
+        for (var isEscaped = false; isEscaped || CurrentCharacter != quote; _offset++)
         {
-            isEscaped = Next == '\\' && !isEscaped && quote != '`';
+            isEscaped = CurrentCharacter == '\\' && !isEscaped && quote != '`';
         }
 
-        var text = _text[start.._at++];
+        var text = _text[start.._offset++];
         try
         {
             return quote == '`' ? text : Regex.Unescape(text);
         }
         catch (ArgumentException)
         {
-            throw Error("invalid escape in a quoted string");
+            throw CreateParseError("invalid escape in a quoted string");
         }
     }
 
-    private string Word(string also = "")
+    private string ReadWord(string extraCharacters = "")
     {
-        var start = _at;
-        while (char.IsLetterOrDigit(Next) || Next == '_' || also.Contains(Next))
+        var start = _offset;
+        while (char.IsLetterOrDigit(CurrentCharacter) || CurrentCharacter == '_' || extraCharacters.Contains(CurrentCharacter))
         {
-            _at++;
+            _offset++;
         }
 
-        return _text[start.._at];
+        return _text[start.._offset];
     }
 
-    private void Close()
+    private void ReadActionEnd()
     {
-        if (Take("-}}"))
+        if (TryConsume("-}}"))
         {
             SkipSpaces();
         }
-        else if (!Take("}}"))
+        else if (!TryConsume("}}"))
         {
-            throw Error(Rest.IsEmpty ? "unexpected EOF" : "unexpected character in action");
+            throw CreateParseError(RemainingText.IsEmpty ? "unexpected EOF" : "unexpected character in action");
         }
     }
 
-    private bool EndsCommand()
+    private bool IsAtCommandEnd()
     {
         SkipSpaces();
-        return IsAtClose || Next is '|' or ')';
+        return IsAtActionEnd || CurrentCharacter is '|' or ')';
     }
 
-    private bool Take(string token)
+    private bool TryConsume(string token)
     {
         SkipSpaces();
-        var isThere = Rest.StartsWith(token);
-        _at += isThere ? token.Length : 0;
-        return isThere;
+        var isMatch = RemainingText.StartsWith(token);
+        _offset += isMatch ? token.Length : 0;
+        return isMatch;
     }
 
-    private void SkipSpaces() => _at = _text.Length - Rest.TrimStart(Spaces).Length;
+    private void SkipSpaces() => _offset = _text.Length - RemainingText.TrimStart(WhitespaceCharacters).Length;
 
-    private void Descend() => _depth = _depth < Budget.MaxDepth ? _depth + 1 : throw EvaluationException.TooDeep(Here());
+    private void EnterNestedLevel() =>
+        _depth =
+            _depth < EvaluationBudget.MaxDepth
+                ? _depth + 1
+                : throw EvaluationException.CreateDepthLimitExceeded(GetCurrentPosition());
 }

@@ -8,73 +8,83 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Templates;
 
 /// <summary>Implements the template functions for strings. The dispatch methods return null if no function matches.</summary>
-internal sealed class TextFunctions(Budget budget)
+internal sealed class TextFunctions(EvaluationBudget budget)
 {
-    private const StringComparison Exactly = StringComparison.Ordinal;
-    private const string Base32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    private const StringComparison OrdinalComparison = StringComparison.Ordinal;
+    private const string Base32Alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     /// <summary>Calls a function that preserves the origin of each line, such as <c>indent</c> or <c>trim</c>.</summary>
-    public Value? Reshape(string name, Value[] arguments) =>
+    public Value? TryCallLinePreservingFunction(string name, Value[] arguments) =>
         (name, arguments) switch
         {
-            ("toString", [var value]) => value with { Data = GoText.Print(value) },
-            ("indent", [var width, var text]) => text with { Data = Indent(width.AsCount(), text.AsText())[1..] },
+            ("toString", [var value]) => value with { Data = GoFormatter.Print(value) },
+            ("indent", [var width, var text]) => text with { Data = Indent(width.AsInt32(), text.AsText())[1..] },
             ("nindent", [var width, var text]) => text with
             {
-                Data = Indent(width.AsCount(), text.AsText()),
-                Lines = text.Lines is { } lines ? [default, .. lines] : null,
+                Data = Indent(width.AsInt32(), text.AsText()),
+                LineOrigins = text.LineOrigins is { } lines ? [default, .. lines] : null,
             },
             ("trim", [var value]) when value.AsText() is var text => value with
             {
                 Data = text.Trim(),
-                Lines = value
-                    .Lines?.Skip(text.TakeWhile(char.IsWhiteSpace).Count(c => c == '\n'))
+                LineOrigins = value
+                    .LineOrigins?.Skip(text.TakeWhile(char.IsWhiteSpace).Count(c => c == '\n'))
                     .DefaultIfEmpty(default)
                     .ToArray(),
             },
             ("trimSuffix", [var suffix, var value]) when value.AsText() is var text => value with
             {
-                Data = text.EndsWith(suffix.AsText(), Exactly) ? text[..^suffix.AsText().Length] : text,
+                Data = text.EndsWith(suffix.AsText(), OrdinalComparison) ? text[..^suffix.AsText().Length] : text,
             },
             _ => null,
         };
 
-    public Value? Compute(string name, Value[] arguments) =>
+    public Value? TryCall(string name, Value[] arguments) =>
         (name, arguments) switch
         {
-            ("printf", [var format, .. var values]) => GoText.Format(format.AsText(), values, budget),
+            ("printf", [var format, .. var values]) => GoFormatter.Format(format.AsText(), values, budget),
             ("print", _) => PrintOperands(arguments),
-            ("println", _) => string.Join(' ', arguments.Select(GoText.Print)) + "\n",
-            ("cat", _) => string.Join(' ', Texts(arguments)),
-            ("quote", _) => string.Join(' ', Texts(arguments).Select(text => GoText.Quote(PayForCharacters(name, text)))),
-            ("squote", _) => string.Join(' ', Texts(arguments).Select(text => $"'{text}'")),
-            ("join", [var separator, var list]) => string.Join(Repeatable(separator.AsText(), list.Items.Count), Texts(list)),
-            ("toStrings", [var list]) => Value.ListOf(Texts(list)),
-            ("sortAlpha", [var list]) => Value.ListOf(Texts(list).Order(StringComparer.Ordinal)),
-            ("toJson" or "toRawJson" or "toPrettyJson", [var value]) => PayForCharacters(
-                name,
-                GoText.ToJson(value, name != "toRawJson", name == "toPrettyJson" ? "\n" : null)
+            ("println", _) => string.Join(' ', arguments.Select(GoFormatter.Print)) + "\n",
+            ("cat", _) => string.Join(' ', FormatNonNullValues(arguments)),
+            ("quote", _) => string.Join(
+                ' ',
+                FormatNonNullValues(arguments).Select(text => GoFormatter.Quote(ChargeForCharacters(name, text)))
             ),
-            ("toToml", [var map]) => string.Concat(TomlEntries(map).Select(entry => entry + "\n")),
+            ("squote", _) => string.Join(' ', FormatNonNullValues(arguments).Select(text => $"'{text}'")),
+            ("join", [var separator, var list]) => string.Join(
+                ChargeForCopies(separator.AsText(), list.Items.Count),
+                FormatNonNullValues(list)
+            ),
+            ("toStrings", [var list]) => Value.CreateList(FormatNonNullValues(list)),
+            ("sortAlpha", [var list]) => Value.CreateList(FormatNonNullValues(list).Order(StringComparer.Ordinal)),
+            ("toJson" or "toRawJson" or "toPrettyJson", [var value]) => ChargeForCharacters(
+                name,
+                GoFormatter.ToJson(value, name != "toRawJson", name == "toPrettyJson" ? "\n" : null)
+            ),
+            ("toToml", [var map]) => string.Concat(FormatTomlEntries(map).Select(entry => entry + "\n")),
             ("urlJoin", [var url]) =>
-                $"{Part(url["scheme"], "", "://")}{Part(url["userinfo"], "", "@")}{url["host"].Text}{url["path"].Text}{Part(url["query"], "?", "")}{Part(url["fragment"], "#", "")}",
-            ("trunc" or "repeat" or "abbrev" or "wrap", [var count, var text]) => OfCount(name, count.AsCount(), text.AsText()),
-            ("abbrevboth", [var left, var width, var text]) => AbbreviateBothEnds(text.AsText(), left.AsCount(), width.AsCount()),
-            ("wrapWith", [var width, var end, var text]) => Wrap(width.AsCount(), end.AsText(), text.AsText()),
-            ("substr", [var start, var end, var text]) => GetSubstring(text.AsText(), start.AsCount(), end.AsCount()),
+                $"{FormatUrlPart(url["scheme"], "", "://")}{FormatUrlPart(url["userinfo"], "", "@")}{url["host"].Text}{url["path"].Text}{FormatUrlPart(url["query"], "?", "")}{FormatUrlPart(url["fragment"], "#", "")}",
+            ("trunc" or "repeat" or "abbrev" or "wrap", [var count, var text]) => CallCountFunction(
+                name,
+                count.AsInt32(),
+                text.AsText()
+            ),
+            ("abbrevboth", [var left, var width, var text]) => AbbreviateBothEnds(text.AsText(), left.AsInt32(), width.AsInt32()),
+            ("wrapWith", [var width, var end, var text]) => Wrap(width.AsInt32(), end.AsText(), text.AsText()),
+            ("substr", [var start, var end, var text]) => GetSubstring(text.AsText(), start.AsInt32(), end.AsInt32()),
             ("plural", [var one, var many, var count]) => count.AsInteger() == 1 ? one : many,
-            ("splitn", [var separator, var count, var text]) => Numbered(
-                Split(separator.AsText(), text.AsText(), count.AsCount())
+            ("splitn", [var separator, var count, var text]) => CreateIndexedMap(
+                Split(separator.AsText(), text.AsText(), count.AsInt32())
             ),
             ("replace", [var old, var replacement, var text]) => Replace(text.AsText(), old.AsText(), replacement.AsText()),
-            (['r', 'e', 'g', 'e', 'x', ..], [var pattern, var text, .. var more]) => Search(
+            (['r', 'e', 'g', 'e', 'x', ..], [var pattern, var text, .. var extraArguments]) => TryCallRegexFunction(
                 name,
-                GoRegex.Prepare(pattern.AsText(), text.AsText(), budget),
+                GoRegex.ParseAndCharge(pattern.AsText(), text.AsText(), budget),
                 text.AsText(),
-                more
+                extraArguments
             ),
-            (_, [var text]) => OfText(name, PayForCharacters(name, text.AsText())),
-            (_, [var part, var text]) => OfPart(name, part.AsText(), text.AsText()),
+            (_, [var text]) => TryCallOneStringFunction(name, ChargeForCharacters(name, text.AsText())),
+            (_, [var part, var text]) => TryCallTwoStringFunction(name, part.AsText(), text.AsText()),
             _ => null,
         };
 
@@ -85,7 +95,7 @@ internal sealed class TextFunctions(Budget budget)
                 (operand, i) =>
                 {
                     var needsSpace = i > 0 && operand.Data is not string && operands[i - 1].Data is not string;
-                    return (needsSpace ? " " : "") + GoText.Print(operand);
+                    return (needsSpace ? " " : "") + GoFormatter.Print(operand);
                 }
             )
         );
@@ -93,13 +103,15 @@ internal sealed class TextFunctions(Budget budget)
     private string AbbreviateBothEnds(string text, int left, int width)
     {
         var start = Math.Min(left, text.Length - width + 3);
-        return start > 4 ? "..." + OfCount("abbrev", width - 3, text[start..]) : OfCount("abbrev", width, text);
+        return start > 4
+            ? "..." + CallCountFunction("abbrev", width - 3, text[start..])
+            : CallCountFunction("abbrev", width, text);
     }
 
     private static string GetSubstring(string text, int start, int end) =>
         text[Math.Max(0, start)..(end >= 0 && end < text.Length ? end : text.Length)];
 
-    private static Value? OfText(string name, string text) =>
+    private static Value? TryCallOneStringFunction(string name, string text) =>
         name switch
         {
             "upper" => text.ToUpperInvariant(),
@@ -123,54 +135,59 @@ internal sealed class TextFunctions(Budget budget)
                         char.ToUpperInvariant(word[0]) + (word.Any(char.IsLower) ? word[1..] : word[1..].ToLowerInvariant())
                     )
             ),
-            "b64enc" => Convert.ToBase64String(Bytes(text)),
+            "b64enc" => Convert.ToBase64String(GetUtf8Bytes(text)),
             "b64dec" => System.Buffers.Text.Base64.IsValid(text)
                 ? Encoding.UTF8.GetString(Convert.FromBase64String(text))
                 : "illegal base64 data",
-            "b32enc" => string.Concat(Regroup(Bytes(text).Select(b => (int)b), 8, 5).Select(digit => Base32[digit]))
-                .PadRight((Bytes(text).Length + 4) / 5 * 8, '='),
+            "b32enc" => string.Concat(
+                    RegroupBits(GetUtf8Bytes(text).Select(b => (int)b), 8, 5).Select(digit => Base32Alphabet[digit])
+                )
+                .PadRight((GetUtf8Bytes(text).Length + 4) / 5 * 8, '='),
             "b32dec" when text.TrimEnd('=') is var digits => Encoding.UTF8.GetString([
-                .. Regroup(digits.Select(c => Base32.IndexOf(c)), 5, 8).Take(digits.Length * 5 / 8).Select(b => (byte)b),
+                .. RegroupBits(digits.Select(c => Base32Alphabet.IndexOf(c)), 5, 8)
+                    .Take(digits.Length * 5 / 8)
+                    .Select(b => (byte)b),
             ]),
             "sha1sum" or "sha256sum" or "sha512sum" => Convert.ToHexStringLower(
-                CryptographicOperations.HashData(new(name[..^3].ToUpperInvariant()), Bytes(text))
+                CryptographicOperations.HashData(new(name[..^3].ToUpperInvariant()), GetUtf8Bytes(text))
             ),
             "adler32sum"
-                when Bytes(text).Aggregate((Low: 1L, High: 0L), (s, b) => ((s.Low + b) % 65521, (s.High + s.Low + b) % 65521))
+                when GetUtf8Bytes(text)
+                    .Aggregate((Low: 1L, High: 0L), (s, b) => ((s.Low + b) % 65521, (s.High + s.Low + b) % 65521))
                     is var sum => $"{(sum.High << 16) | sum.Low}",
-            "urlquery" => Uri.EscapeDataString(text).Replace("%20", "+", Exactly),
+            "urlquery" => Uri.EscapeDataString(text).Replace("%20", "+", OrdinalComparison),
             "html" => System.Net.WebUtility.HtmlEncode(text),
-            "js" => GoText.Quote(text, escapesMarkup: true)[1..^1].Replace("'", "\\'", Exactly),
+            "js" => GoFormatter.Quote(text, escapeHtml: true)[1..^1].Replace("'", "\\'", OrdinalComparison),
             "regexQuoteMeta" => Regex.Escape(text),
-            "base" or "osBase" => RootedPath.FileName(text.TrimEnd('/')),
-            "dir" or "osDir" => Clean(text[..(text.LastIndexOf('/') + 1)]),
-            "clean" or "osClean" => Clean(text),
+            "base" or "osBase" => RepositoryPath.GetFileName(text.TrimEnd('/')),
+            "dir" or "osDir" => CleanPath(text[..(text.LastIndexOf('/') + 1)]),
+            "clean" or "osClean" => CleanPath(text),
             "ext" or "osExt" => Path.GetExtension(text),
             "isAbs" or "osIsAbs" => text.StartsWith('/'),
-            "urlParse" => Value.MapOf(
-                GoRegex.Url().Match(text).Groups.Values.Skip(1).Select(group => (group.Name, (Value)group.Value))
+            "urlParse" => Value.CreateMap(
+                GoRegex.GetUrlRegex().Match(text).Groups.Values.Skip(1).Select(group => (group.Name, (Value)group.Value))
             ),
             _ => default(Value),
         };
 
-    private Value? OfPart(string name, string part, string text) =>
+    private Value? TryCallTwoStringFunction(string name, string part, string text) =>
         name switch
         {
-            "contains" => PayForSearch(text, part).Contains(part, Exactly),
-            "hasPrefix" => text.StartsWith(part, Exactly),
-            "hasSuffix" => text.EndsWith(part, Exactly),
-            "trimPrefix" => text.StartsWith(part, Exactly) ? text[part.Length..] : text,
-            "trimAll" or "trimall" => part.Length == 0 ? text : PayForSearch(text, part).Trim([.. part]),
-            "splitList" => Value.ListOf(Split(part, text, -1)),
-            "split" => Numbered(Split(part, text, -1)),
+            "contains" => ChargeForSearch(text, part).Contains(part, OrdinalComparison),
+            "hasPrefix" => text.StartsWith(part, OrdinalComparison),
+            "hasSuffix" => text.EndsWith(part, OrdinalComparison),
+            "trimPrefix" => text.StartsWith(part, OrdinalComparison) ? text[part.Length..] : text,
+            "trimAll" or "trimall" => part.Length == 0 ? text : ChargeForSearch(text, part).Trim([.. part]),
+            "splitList" => Value.CreateList(Split(part, text, -1)),
+            "split" => CreateIndexedMap(Split(part, text, -1)),
             _ => default(Value),
         };
 
     /// <summary>Calls <c>repeat</c>, <c>wrap</c>, <c>abbrev</c> or <c>trunc</c>, which take a number and a string.</summary>
-    private string OfCount(string name, int count, string text) =>
+    private string CallCountFunction(string name, int count, string text) =>
         name switch
         {
-            "repeat" => new StringBuilder().Insert(0, Repeatable(text, count), count).ToString(),
+            "repeat" => new StringBuilder().Insert(0, ChargeForCopies(text, count), count).ToString(),
             "wrap" => Wrap(count, "\n", text),
             "abbrev" => text.Length <= Math.Abs(count) || count < 4 ? text : text[..(count - 3)] + "...",
             _ => Truncate(text, count),
@@ -187,15 +204,17 @@ internal sealed class TextFunctions(Budget budget)
         return count < 0 ? text[^-count..] : text[..count];
     }
 
-    private Value? Search(string name, Regex pattern, string text, Value[] more) =>
-        (name, more) switch
+    private Value? TryCallRegexFunction(string name, Regex pattern, string text, Value[] extraArguments) =>
+        (name, extraArguments) switch
         {
             ("regexMatch", []) => pattern.IsMatch(text),
             ("regexFind", []) => pattern.Match(text).Value,
-            ("regexFindAll", [var most]) => Value.ListOf(
-                GoRegex.Matches(pattern, text, budget).Take(AllIfNegative(most.AsCount())).Select(m => m.Value)
+            ("regexFindAll", [var maxCount]) => Value.CreateList(
+                GoRegex.FindMatches(pattern, text, budget).Take(GetUnlimitedIfNegative(maxCount.AsInt32())).Select(m => m.Value)
             ),
-            ("regexSplit", [var most]) => Value.ListOf(GoRegex.Between(pattern, text, AllIfNegative(most.AsCount()) - 1, budget)),
+            ("regexSplit", [var maxCount]) => Value.CreateList(
+                GoRegex.SplitAtMatches(pattern, text, GetUnlimitedIfNegative(maxCount.AsInt32()) - 1, budget)
+            ),
             ("regexReplaceAll" or "regexReplaceAllLiteral", [var replacement]) => ReplaceMatches(
                 pattern,
                 text,
@@ -207,96 +226,105 @@ internal sealed class TextFunctions(Budget budget)
 
     private string ReplaceMatches(Regex pattern, string text, Value replacement, bool isLiteral)
     {
-        var unmatchedParts = GoRegex.Between(pattern, text, int.MaxValue, budget);
+        var unmatchedParts = GoRegex.SplitAtMatches(pattern, text, int.MaxValue, budget);
         var replacements = GoRegex
-            .Matches(pattern, text, budget)
+            .FindMatches(pattern, text, budget)
             .Select(match =>
-                isLiteral ? Repeatable(replacement.AsText(), 1) : GoRegex.Substitute(match, replacement.AsText(), text, budget)
+                isLiteral
+                    ? ChargeForCopies(replacement.AsText(), 1)
+                    : GoRegex.ExpandReplacement(match, replacement.AsText(), text, budget)
             );
         return string.Concat(unmatchedParts.Zip(replacements.Append(""), string.Concat));
     }
 
     /// <summary>Charges the budget for the given number of copies of the text, and returns the text.</summary>
-    private string Repeatable(string text, int times)
+    private string ChargeForCopies(string text, int times)
     {
         budget.SpendOnText((double)text.Length * times);
         return text;
     }
 
     /// <summary>Charges the budget for a function that processes each character or word, and returns the text.</summary>
-    private string PayForCharacters(string function, string text)
+    private string ChargeForCharacters(string function, string text)
     {
         budget.Spend(
             function switch
             {
                 "b32enc" or "b32dec" => 4L * text.Length,
                 "upper" or "lower" or "b64enc" or "b64dec" or "sha1sum" or "sha256sum" or "sha512sum" => text.Length
-                    / Budget.CharactersAStep,
+                    / EvaluationBudget.CharactersPerStep,
                 _ => text.Length / 2,
             }
         );
         return text;
     }
 
-    private string PayForSearch(string text, string part)
+    private string ChargeForSearch(string text, string part)
     {
         budget.SpendOnSearch(text, part);
         return text;
     }
 
     private string Replace(string text, string old, string replacement) =>
-        old.Length == 0 ? text : text.Replace(old, Repeatable(replacement, PayForSearch(text, old).AsSpan().Count(old)), Exactly);
+        old.Length == 0
+            ? text
+            : text.Replace(old, ChargeForCopies(replacement, ChargeForSearch(text, old).AsSpan().Count(old)), OrdinalComparison);
 
-    private string Indent(int width, string text) => Replace("\n" + text, "\n", "\n" + OfCount("repeat", width, " "));
+    private string Indent(int width, string text) => Replace("\n" + text, "\n", "\n" + CallCountFunction("repeat", width, " "));
 
-    private string Wrap(int width, string end, string text) =>
+    private string Wrap(int width, string lineBreak, string text) =>
         Replace(
-            Regex.Replace(PayForCharacters("wrap", text), $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"),
+            Regex.Replace(ChargeForCharacters("wrap", text), $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"),
             "\0",
-            end
+            lineBreak
         );
 
-    private IEnumerable<string> Split(string separator, string text, int most)
+    private IEnumerable<string> Split(string separator, string text, int maxCount)
     {
         budget.SpendOnSplit(text, separator);
-        return separator.Length == 0 ? text.Select(c => $"{c}") : text.Split(separator, AllIfNegative(most));
+        return separator.Length == 0 ? text.Select(c => $"{c}") : text.Split(separator, GetUnlimitedIfNegative(maxCount));
     }
 
     /// <summary>Formats the entries of a map as TOML. Nested tables use the equivalent inline form.</summary>
-    private static IEnumerable<string> TomlEntries(Value map) =>
-        map.Entries.Sorted.Where(e => !e.Value.IsNull).Select(e => $"{GoText.Quote(e.Key)} = {Toml(e.Value)}");
+    private static IEnumerable<string> FormatTomlEntries(Value map) =>
+        map
+            .Entries.SortedEntries.Where(e => !e.Value.IsNull)
+            .Select(e => $"{GoFormatter.Quote(e.Key)} = {FormatTomlValue(e.Value)}");
 
-    private static string Toml(Value value) =>
+    private static string FormatTomlValue(Value value) =>
         value switch
         {
-            { Map: not null } => $"{{{string.Join(", ", TomlEntries(value))}}}",
-            { Text: null } => $"[{string.Join(", ", value.Items.Select(Toml))}]",
-            _ => GoText.ToJson(value),
+            { Map: not null } => $"{{{string.Join(", ", FormatTomlEntries(value))}}}",
+            { Text: null } => $"[{string.Join(", ", value.Items.Select(FormatTomlValue))}]",
+            _ => GoFormatter.ToJson(value),
         };
 
-    private static string Clean(string path)
+    private static string CleanPath(string path)
     {
         var root = path.StartsWith('/') ? "/" : "";
-        var cleaned = root + (RootedPath.Resolve("", path.TrimStart('/')) ?? path);
+        var cleaned = root + (RepositoryPath.Resolve("", path.TrimStart('/')) ?? path);
         return cleaned.Length > 0 ? cleaned : ".";
     }
 
     /// <summary>Regroups the bits of numbers into groups of another width. The last group is padded with zeros.</summary>
-    private static IEnumerable<int> Regroup(IEnumerable<int> numbers, int from, int to) =>
+    private static IEnumerable<int> RegroupBits(IEnumerable<int> numbers, int sourceWidth, int targetWidth) =>
         numbers
-            .SelectMany(n => Enumerable.Range(1, from).Select(i => (n >> (from - i)) & 1))
-            .Chunk(to)
-            .Select(bits => bits.Select((bit, i) => bit << (to - 1 - i)).Sum());
+            .SelectMany(n => Enumerable.Range(1, sourceWidth).Select(i => (n >> (sourceWidth - i)) & 1))
+            .Chunk(targetWidth)
+            .Select(bits => bits.Select((bit, i) => bit << (targetWidth - 1 - i)).Sum());
 
-    private static string Part(Value value, string before, string after) => value.IsTrue() ? before + value.Text + after : "";
+    private static string FormatUrlPart(Value value, string prefix, string suffix) =>
+        value.IsTruthy() ? prefix + value.Text + suffix : "";
 
-    private static int AllIfNegative(int count) => count < 0 ? int.MaxValue : count;
+    private static int GetUnlimitedIfNegative(int count) => count < 0 ? int.MaxValue : count;
 
-    private static Value Numbered(IEnumerable<string> parts) => Value.MapOf(parts.Select((part, i) => ($"_{i}", (Value)part)));
+    private static Value CreateIndexedMap(IEnumerable<string> parts) =>
+        Value.CreateMap(parts.Select((part, i) => ($"_{i}", (Value)part)));
 
-    private static IEnumerable<string> Texts(Value list) => Texts(list.Data as List<Value> ?? [list]);
+    private static IEnumerable<string> FormatNonNullValues(Value list) => FormatNonNullValues(list.Data as List<Value> ?? [list]);
 
-    private static IEnumerable<string> Texts(IEnumerable<Value> values) => values.Where(v => !v.IsNull).Select(GoText.Print);
+    private static IEnumerable<string> FormatNonNullValues(IEnumerable<Value> values) =>
+        values.Where(v => !v.IsNull).Select(GoFormatter.Print);
 
-    private static byte[] Bytes(string text) => Encoding.UTF8.GetBytes(text);
+    private static byte[] GetUtf8Bytes(string text) => Encoding.UTF8.GetBytes(text);
 }

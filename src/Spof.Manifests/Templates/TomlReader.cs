@@ -9,7 +9,7 @@ internal sealed partial class TomlReader
 {
     private readonly Value _source;
     private readonly string _text;
-    private int _at;
+    private int _offset;
 
     private TomlReader(Value source) => (_source, _text) = (source, source.AsText());
 
@@ -19,7 +19,7 @@ internal sealed partial class TomlReader
     {
         try
         {
-            return new TomlReader(text).ReadDocument().DependingOn(text.Unknown);
+            return new TomlReader(text).ReadDocument().WithUnknownReason(text.Unknown);
         }
         catch (FormatException)
         {
@@ -28,17 +28,19 @@ internal sealed partial class TomlReader
     }
 
     /// <summary>Gets or creates the table at a key path. A key that names an array of tables selects the last table.</summary>
-    private static Value TableAt(Value table, IEnumerable<string> keys) =>
-        keys.Aggregate(table, (outer, key) => outer[key].Items.LastOrDefault() ?? outer.Section(key));
+    private static Value GetOrCreateTable(Value table, IEnumerable<string> keys) =>
+        keys.Aggregate(table, (outer, key) => outer[key].Items.LastOrDefault() ?? outer.GetOrCreateMap(key));
 
-    private static string? Unquoted(Match token)
+    private static string? UnquoteString(Match token)
     {
         if (token.Groups["literal"].Success)
         {
             return token.Groups["literal"].Value;
         }
 
-        return token.Groups["basic"].Success ? Escape().Replace(token.Groups["basic"].Value, DecodeEscapeSequence) : null;
+        return token.Groups["basic"].Success
+            ? GetEscapeSequenceRegex().Replace(token.Groups["basic"].Value, DecodeEscapeSequence)
+            : null;
     }
 
     private static string DecodeEscapeSequence(Match escape) =>
@@ -53,12 +55,13 @@ internal sealed partial class TomlReader
                 : throw new FormatException(),
         };
 
-    private static object Scalar(string word) =>
+    private static object ParseBareValue(string word) =>
         word.Replace("_", "", StringComparison.Ordinal) switch
         {
             "true" or "false" => word == "true",
             ['0', 'b', .. var bits] => Convert.ToInt64(bits, 2),
-            var digits when YamlConversion.Resolve(digits, isHelm: false) is (long or double) and var number => number,
+            var digits when YamlValueConverter.ResolvePlainScalar(digits, isHelm: false) is (long or double) and var number =>
+                number,
             [>= '0' and <= '9', ..] when word.AsSpan().ContainsAny('-', ':') => word,
             _ => throw new FormatException(),
         };
@@ -67,18 +70,18 @@ internal sealed partial class TomlReader
     {
         Value root = new ValueMap();
         var table = root;
-        while (SkipSpace() < _text.Length)
+        while (SkipWhitespaceAndComments() < _text.Length)
         {
-            if (Take("[["))
+            if (ConsumeIfNext("[["))
             {
                 var keys = ReadKeys("]]");
-                var outer = TableAt(root, keys.SkipLast(1));
+                var outer = GetOrCreateTable(root, keys.SkipLast(1));
                 outer.Entries[keys[^1]] = new(outer[keys[^1]].Items);
                 outer[keys[^1]].Items.Add(table = new ValueMap());
             }
-            else if (Take("["))
+            else if (ConsumeIfNext("["))
             {
-                table = TableAt(root, ReadKeys("]"));
+                table = GetOrCreateTable(root, ReadKeys("]"));
             }
             else
             {
@@ -92,94 +95,101 @@ internal sealed partial class TomlReader
     private void ReadEntry(Value table, int depth)
     {
         var keys = ReadKeys("=");
-        TableAt(table, keys.SkipLast(1)).Entries[keys[^1]] = ReadValue(depth);
+        GetOrCreateTable(table, keys.SkipLast(1)).Entries[keys[^1]] = ReadValue(depth);
     }
 
-    private List<string> ReadKeys(string end)
+    private List<string> ReadKeys(string terminator)
     {
         var keys = new List<string>();
         do
         {
             keys.Add(
-                Unquoted(Take(Quoted())) ?? (Take(BareKey()) is { Success: true } bare ? bare.Value : throw new FormatException())
+                UnquoteString(ConsumeIfNext(GetQuotedStringRegex()))
+                    ?? (ConsumeIfNext(GetBareKeyRegex()) is { Success: true } bare ? bare.Value : throw new FormatException())
             );
-        } while (Take("."));
-        return Take(end) ? keys : throw new FormatException();
+        } while (ConsumeIfNext("."));
+        return ConsumeIfNext(terminator) ? keys : throw new FormatException();
     }
 
     private Value ReadValue(int depth)
     {
-        if (depth > Budget.MaxDepth)
+        if (depth > EvaluationBudget.MaxDepth)
         {
-            throw EvaluationException.TooDeep();
+            throw EvaluationException.CreateDepthLimitExceeded();
         }
 
-        string? end = null;
-        if (Take("["))
+        string? closingBracket = null;
+        if (ConsumeIfNext("["))
         {
-            end = "]";
+            closingBracket = "]";
         }
-        else if (Take("{"))
+        else if (ConsumeIfNext("{"))
         {
-            end = "}";
+            closingBracket = "}";
         }
-        if (end is null)
+        if (closingBracket is null)
         {
-            return new(Unquoted(Take(Quoted())) ?? Scalar(Take(BareValue()).Value), _source.At) { Unknown = _source.Unknown };
+            return new(
+                UnquoteString(ConsumeIfNext(GetQuotedStringRegex())) ?? ParseBareValue(ConsumeIfNext(GetBareValueRegex()).Value),
+                _source.At
+            )
+            {
+                Unknown = _source.Unknown,
+            };
         }
 
-        var whole = new Value(end == "]" ? new List<Value>() : new ValueMap());
-        for (var goesOn = true; !Take(end); goesOn = Take(","))
+        var collection = new Value(closingBracket == "]" ? new List<Value>() : new ValueMap());
+        for (var canHaveMoreItems = true; !ConsumeIfNext(closingBracket); canHaveMoreItems = ConsumeIfNext(","))
         {
-            if (!goesOn)
+            if (!canHaveMoreItems)
             {
                 throw new FormatException();
             }
 
-            if (whole.Map is null)
+            if (collection.Map is null)
             {
-                whole.Items.Add(ReadValue(depth + 1));
+                collection.Items.Add(ReadValue(depth + 1));
             }
             else
             {
-                ReadEntry(whole, depth + 1);
+                ReadEntry(collection, depth + 1);
             }
         }
 
-        return whole;
+        return collection;
     }
 
-    private int SkipSpace() => _at += Space().Match(_text, _at).Length;
+    private int SkipWhitespaceAndComments() => _offset += GetWhitespaceAndCommentsRegex().Match(_text, _offset).Length;
 
-    private bool Take(string mark)
+    private bool ConsumeIfNext(string token)
     {
-        var isNext = _text.AsSpan(SkipSpace()).StartsWith(mark, StringComparison.Ordinal);
-        _at += isNext ? mark.Length : 0;
+        var isNext = _text.AsSpan(SkipWhitespaceAndComments()).StartsWith(token, StringComparison.Ordinal);
+        _offset += isNext ? token.Length : 0;
         return isNext;
     }
 
-    private Match Take(Regex token)
+    private Match ConsumeIfNext(Regex token)
     {
-        var match = token.Match(_text, SkipSpace());
-        _at += match.Length;
+        var match = token.Match(_text, SkipWhitespaceAndComments());
+        _offset += match.Length;
         return match;
     }
 
     [GeneratedRegex(@"\G(?>\s+|#.*)*")]
-    private static partial Regex Space();
+    private static partial Regex GetWhitespaceAndCommentsRegex();
 
     [GeneratedRegex(@"\G[\w-]+")]
-    private static partial Regex BareKey();
+    private static partial Regex GetBareKeyRegex();
 
     [GeneratedRegex(@"\G(?:[0-9-]{10} (?=[0-9]{2}:))?[\w:.+-]+")]
-    private static partial Regex BareValue();
+    private static partial Regex GetBareValueRegex();
 
     [GeneratedRegex(
         """"\G(?:"""(?>\r?\n)?(?<basic>(?:\\.|[^\\])*?)"""(?!")|'''(?>\r?\n)?(?<literal>.*?)'''(?!')|"(?<basic>(?>\\.|[^"\\\n])*)"|'(?<literal>[^'\n]*)')"""",
         RegexOptions.Singleline
     )]
-    private static partial Regex Quoted();
+    private static partial Regex GetQuotedStringRegex();
 
     [GeneratedRegex(@"\\(?:u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|\s+|.)")]
-    private static partial Regex Escape();
+    private static partial Regex GetEscapeSequenceRegex();
 }

@@ -15,69 +15,89 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
     private const int LinearSearchLimit = 16;
 
     /// <summary>The key-to-row index of each large mapping, by the mapping's first row.</summary>
-    private ConcurrentDictionary<int, Dictionary<string, int>>? _indexes;
+    private ConcurrentDictionary<int, Dictionary<string, int>>? _keyIndexes;
 
-    public YamlNode NodeOf(in YamlRow row)
+    public YamlNode CreateNode(in YamlRow row)
     {
-        var (at, tag) = (new YamlPlace(path, row.Line, row.Column), row.Tag == YamlRow.NoTag ? null : texts[row.Tag]);
+        var (at, tag) = (
+            new YamlPosition(path, row.Line, row.Column),
+            row.TagIndex == YamlRow.NoTag ? null : texts[row.TagIndex]
+        );
         return row.Form switch
         {
-            YamlForm.Mapping or YamlForm.MappingWithOtherKeys => new Mapping(this, at, tag, row.Content, row.Count)
+            YamlNodeForm.Mapping or YamlNodeForm.MappingWithComplexKeys => new RowBackedMapping(
+                this,
+                at,
+                tag,
+                row.ContentIndex,
+                row.ChildCount
+            )
             {
-                HasOtherKeys = row.Form == YamlForm.MappingWithOtherKeys,
+                HasComplexKeys = row.Form == YamlNodeForm.MappingWithComplexKeys,
             },
-            YamlForm.Sequence => new YamlSequence(at, tag, new Rows<YamlNode>(row.Content, row.Count, NodeAt)),
-            _ => new YamlScalar(at, tag, texts[row.Content], row.Form == YamlForm.Plain, row.Form == YamlForm.Block),
+            YamlNodeForm.Sequence => new YamlSequence(
+                at,
+                tag,
+                new RowRangeList<YamlNode>(row.ContentIndex, row.ChildCount, GetNodeAt)
+            ),
+            _ => new YamlScalar(
+                at,
+                tag,
+                texts[row.ContentIndex],
+                row.Form == YamlNodeForm.PlainScalar,
+                row.Form == YamlNodeForm.BlockScalar
+            ),
         };
     }
 
-    private YamlNode NodeAt(int row) => NodeOf(rows[row]);
+    private YamlNode GetNodeAt(int row) => CreateNode(rows[row]);
 
-    private YamlEntry EntryAt(int row) =>
-        new(KeyAt(row), new YamlPlace(path, rows[row].KeyLine, rows[row].KeyColumn), NodeAt(row));
+    private YamlEntry GetEntryAt(int row) =>
+        new(GetKeyAt(row), new YamlPosition(path, rows[row].KeyLine, rows[row].KeyColumn), GetNodeAt(row));
 
-    private string KeyAt(int row) => texts[rows[row].Key];
+    private string GetKeyAt(int row) => texts[rows[row].KeyIndex];
 
-    private YamlNode? ValueOf(string key, int first, int count)
+    private YamlNode? FindMappingValue(string key, int first, int count)
     {
         if (count > LinearSearchLimit)
         {
-            return IndexOf(first, count).TryGetValue(key, out var found) ? NodeAt(found) : null;
+            return GetOrCreateKeyIndex(first, count).TryGetValue(key, out var found) ? GetNodeAt(found) : null;
         }
 
         for (var row = first; row < first + count; row++)
         {
-            if (KeyAt(row) == key)
+            if (GetKeyAt(row) == key)
             {
-                return NodeAt(row);
+                return GetNodeAt(row);
             }
         }
 
         return null;
     }
 
-    private Dictionary<string, int> IndexOf(int first, int count) =>
-        (_indexes ??= []).GetOrAdd(first, _ => Enumerable.Range(first, count).ToDictionary(KeyAt, StringComparer.Ordinal));
+    private Dictionary<string, int> GetOrCreateKeyIndex(int first, int count) =>
+        (_keyIndexes ??= []).GetOrAdd(first, _ => Enumerable.Range(first, count).ToDictionary(GetKeyAt, StringComparer.Ordinal));
 
-    private sealed class Mapping(YamlDocument document, YamlPlace at, string? tag, int first, int count) : YamlMapping(at, tag)
+    private sealed class RowBackedMapping(YamlDocument document, YamlPosition at, string? tag, int first, int count)
+        : YamlMapping(at, tag)
     {
-        public override IReadOnlyList<YamlEntry> Entries => new Rows<YamlEntry>(first, count, document.EntryAt);
+        public override IReadOnlyList<YamlEntry> Entries => new RowRangeList<YamlEntry>(first, count, document.GetEntryAt);
 
-        public override YamlNode? this[string key] => document.ValueOf(key, first, count);
+        public override YamlNode? this[string key] => document.FindMappingValue(key, first, count);
     }
 
-    private sealed class Rows<T>(int first, int count, Func<int, T> read) : IReadOnlyList<T>
+    private sealed class RowRangeList<T>(int first, int count, Func<int, T> readRow) : IReadOnlyList<T>
     {
         public int Count => count;
 
         public T this[int index] =>
-            (uint)index < (uint)count ? read(first + index) : throw new ArgumentOutOfRangeException(nameof(index));
+            (uint)index < (uint)count ? readRow(first + index) : throw new ArgumentOutOfRangeException(nameof(index));
 
         public IEnumerator<T> GetEnumerator()
         {
             for (var i = 0; i < count; i++)
             {
-                yield return read(first + i);
+                yield return readRow(first + i);
             }
         }
 
@@ -86,14 +106,14 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
 }
 
 /// <summary>Specifies the syntactic form of a YAML node.</summary>
-internal enum YamlForm
+internal enum YamlNodeForm
 {
-    Plain,
-    Quoted,
-    Block,
+    PlainScalar,
+    QuotedScalar,
+    BlockScalar,
     Sequence,
     Mapping,
-    MappingWithOtherKeys,
+    MappingWithComplexKeys,
 }
 
 /// <summary>
@@ -102,14 +122,14 @@ internal enum YamlForm
 /// <param name="Form">The kind of node.</param>
 /// <param name="Line">The one-based line number.</param>
 /// <param name="Column">The one-based column number.</param>
-/// <param name="Tag">The string index of the tag, or <see cref="NoTag"/>.</param>
-/// <param name="Content">The string index of a scalar's text, or the row index of a collection's first child.</param>
-/// <param name="Count">The number of children.</param>
-internal readonly record struct YamlRow(YamlForm Form, int Line, int Column, int Tag, int Content, int Count)
+/// <param name="TagIndex">The string index of the tag, or <see cref="NoTag"/>.</param>
+/// <param name="ContentIndex">The string index of a scalar's text, or the row index of a collection's first child.</param>
+/// <param name="ChildCount">The number of children.</param>
+internal readonly record struct YamlRow(YamlNodeForm Form, int Line, int Column, int TagIndex, int ContentIndex, int ChildCount)
 {
     public const int NoTag = -1;
 
-    public int Key { get; init; }
+    public int KeyIndex { get; init; }
 
     public int KeyLine { get; init; }
 

@@ -7,14 +7,14 @@ namespace Spof.Manifests.Yaml;
 public sealed record YamlFile(string Path, IReadOnlyList<YamlNode> Documents, IReadOnlyList<YamlError> Errors)
 {
     /// <summary>The first error that prevented a document from being read; null if all documents were read.</summary>
-    public YamlError? Break => Errors.FirstOrDefault(e => e.LosesDocument);
+    public YamlError? FirstFatalError => Errors.FirstOrDefault(e => e.IsFatal);
 }
 
 /// <summary>Represents an error in a YAML file.</summary>
 /// <param name="At">The position of the error.</param>
 /// <param name="Message">A one-sentence description that does not quote the file.</param>
-/// <param name="LosesDocument">True if the error prevented the document from being read.</param>
-public sealed record YamlError(SourcePosition At, string Message, bool LosesDocument = false)
+/// <param name="IsFatal">True if the error prevented the document from being read.</param>
+public sealed record YamlError(SourcePosition At, string Message, bool IsFatal = false)
 {
     public Gap ToGap() => new(At, Message, GapKind.Error);
 }

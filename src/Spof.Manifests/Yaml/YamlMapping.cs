@@ -3,18 +3,18 @@ namespace Spof.Manifests.Yaml;
 /// <summary>Represents a YAML mapping with string keys. Merge keys (<c>&lt;&lt;</c>) are already applied.</summary>
 public abstract class YamlMapping : YamlNode
 {
-    private protected YamlMapping(YamlPlace at, string? tag)
+    private protected YamlMapping(YamlPosition at, string? tag)
         : base(at, tag) { }
 
     /// <summary>True if entries with non-scalar keys were omitted, as happens for an unrendered <c>{{ x }}</c>.</summary>
-    public bool HasOtherKeys { get; init; }
+    public bool HasComplexKeys { get; init; }
 
     /// <summary>Creates a mapping from existing entries instead of parsing it.</summary>
     /// <param name="at">The position to report for the mapping.</param>
     /// <param name="entries">The entries, which must have unique keys.</param>
-    internal static YamlMapping FromEntries(SourcePosition at, YamlEntry[] entries) => new Listed(at, entries);
+    internal static YamlMapping FromEntries(SourcePosition at, YamlEntry[] entries) => new ArrayBackedMapping(at, entries);
 
-    private sealed class Listed(YamlPlace at, YamlEntry[] entries) : YamlMapping(at, null)
+    private sealed class ArrayBackedMapping(YamlPosition at, YamlEntry[] entries) : YamlMapping(at, null)
     {
         private const int LinearSearchLimit = 8;
 

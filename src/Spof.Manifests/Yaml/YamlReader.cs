@@ -14,7 +14,7 @@ public static partial class YamlReader
     public const int NodeLimit = 2_000_000;
 
     /// <summary>The number of invalid documents after which the rest of a file is skipped.</summary>
-    public const int BreakLimit = 100;
+    public const int InvalidDocumentLimit = 100;
 
     /// <summary>Parses all documents of a file.</summary>
     /// <param name="path">The path relative to the scanned root, used in positions.</param>
@@ -22,49 +22,49 @@ public static partial class YamlReader
     public static YamlFile Read(string path, string text) => Read(path, text, null);
 
     /// <summary>Parses text and charges the budget for expanded aliases. A document that exceeds it produces an error.</summary>
-    internal static YamlFile Read(string path, string text, Budget? budget)
+    internal static YamlFile Read(string path, string text, EvaluationBudget? budget)
     {
-        var file = ReadAsWritten(path, text, budget);
-        if (file.Break is null)
+        var file = ReadDocuments(path, text, budget);
+        if (file.FirstFatalError is null)
         {
             return file;
         }
 
         // YamlDotNet 18.1.0 rejects a block scalar that begins with a line of spaces followed by a '#' line. "| nindent" often
         // produces this, so retry without those spaces.
-        var normalized = SpacesBeforeBlock().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal));
-        return normalized == text ? file : ReadAsWritten(path, normalized, budget);
+        var normalized = GetBlankBlockScalarStartRegex().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal));
+        return normalized == text ? file : ReadDocuments(path, normalized, budget);
     }
 
     [GeneratedRegex(@"[|>][-+]?(?> *\r?\n){2,}")]
-    private static partial Regex SpacesBeforeBlock();
+    private static partial Regex GetBlankBlockScalarStartRegex();
 
-    private static YamlFile ReadAsWritten(string path, string text, Budget? budget)
+    private static YamlFile ReadDocuments(string path, string text, EvaluationBudget? budget)
     {
         var documents = new List<YamlNode>();
         var errors = new List<YamlError>();
         var start = 0;
         var linesBefore = 0;
-        var breaks = 0;
+        var invalidDocumentCount = 0;
         while (start < text.Length)
         {
-            var tree = new YamlTreeBuilder(path, linesBefore, documents, errors, budget);
+            var builder = new YamlTreeBuilder(path, linesBefore, documents, errors, budget);
             try
             {
-                tree.ReadStream(new StringReader(start == 0 ? text : text[start..]));
+                builder.ReadStream(new StringReader(start == 0 ? text : text[start..]));
                 break;
             }
             catch (YamlException broken)
             {
                 // The scanner does not always report the error position. In that case, use the position where reading stopped.
-                var mark = broken.Start.CompareTo(tree.ReadUpTo) > 0 ? broken.Start : tree.ReadUpTo;
+                var mark = broken.Start.CompareTo(builder.LastNodeStart) > 0 ? broken.Start : builder.LastNodeStart;
                 var at = new SourcePosition(path, Math.Max(1, (int)mark.Line) + linesBefore, Math.Max(1, (int)mark.Column));
-                errors.Add(new YamlError(at, Describe(broken), LosesDocument: true));
-                (start, linesBefore) = NextDocument(text, start, linesBefore, at.Line);
-                if (start < text.Length && ++breaks == BreakLimit)
+                errors.Add(new YamlError(at, DescribeError(broken), IsFatal: true));
+                (start, linesBefore) = FindNextDocument(text, start, linesBefore, at.Line);
+                if (start < text.Length && ++invalidDocumentCount == InvalidDocumentLimit)
                 {
-                    var reason = $"YAML: {BreakLimit} documents are invalid; the rest of the file is not read.";
-                    errors.Add(new YamlError(new SourcePosition(path, linesBefore + 1), reason, LosesDocument: true));
+                    var reason = $"YAML: {InvalidDocumentLimit} documents are invalid; the rest of the file is not read.";
+                    errors.Add(new YamlError(new SourcePosition(path, linesBefore + 1), reason, IsFatal: true));
                     break;
                 }
             }
@@ -77,33 +77,33 @@ public static partial class YamlReader
     /// Finds the first document that starts at or after the line of an error. "---" in the first column always starts a
     /// document. The result is after <paramref name="start"/>, so the caller always makes progress.
     /// </summary>
-    private static (int Start, int LinesBefore) NextDocument(string text, int start, int linesBefore, int line)
+    private static (int Start, int LinesBefore) FindNextDocument(string text, int start, int linesBefore, int errorLine)
     {
         var position = start;
-        var current = linesBefore + 1;
+        var currentLine = linesBefore + 1;
         while (true)
         {
             var end = text.IndexOf('\n', position);
             if (end < 0)
             {
-                return (text.Length, current);
+                return (text.Length, currentLine);
             }
 
             position = end + 1;
-            current++;
-            if (current >= line && IsMarker(text.AsSpan(position)))
+            currentLine++;
+            if (currentLine >= errorLine && IsDocumentStartMarker(text.AsSpan(position)))
             {
-                return (position, current - 1);
+                return (position, currentLine - 1);
             }
         }
     }
 
-    private static bool IsMarker(ReadOnlySpan<char> line) =>
+    private static bool IsDocumentStartMarker(ReadOnlySpan<char> line) =>
         line.StartsWith("---", StringComparison.Ordinal) && (line.Length == 3 || char.IsWhiteSpace(line[3]));
 
     // The parser's messages may quote the file, which may contain secrets, so only the kind of error is reported.
-    private static string Describe(YamlException broken) =>
-        broken switch
+    private static string DescribeError(YamlException exception) =>
+        exception switch
         {
             YamlLimitException limit => limit.Message,
             AnchorNotFoundException => "YAML: an alias refers to an anchor that is not defined before it.",

@@ -5,7 +5,7 @@ namespace Spof.Manifests.Yaml;
 /// <summary>Represents a YAML scalar. Its text is converted on demand according to the YAML 1.2 core schema.</summary>
 public class YamlScalar : YamlNode
 {
-    internal YamlScalar(YamlPlace at, string? tag, string value, bool isPlain, bool isBlock = false)
+    internal YamlScalar(YamlPosition at, string? tag, string value, bool isPlain, bool isBlock = false)
         : base(at, tag)
     {
         Value = value;
@@ -26,7 +26,7 @@ public class YamlScalar : YamlNode
 
     public override string? Text => IsNull ? null : Value;
 
-    public override bool? Boolean =>
+    public override bool? BooleanValue =>
         !IsPlain
             ? null
             : Value switch
@@ -36,7 +36,7 @@ public class YamlScalar : YamlNode
                 _ => null,
             };
 
-    public override int? Integer
+    public override int? IntegerValue
     {
         get
         {
@@ -50,14 +50,14 @@ public class YamlScalar : YamlNode
 
             if (IsPlain && text.StartsWith("0o", StringComparison.Ordinal))
             {
-                return Octal(text[2..]);
+                return ParseOctal(text[2..]);
             }
 
             return int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : null;
         }
     }
 
-    private static int? Octal(ReadOnlySpan<char> digits)
+    private static int? ParseOctal(ReadOnlySpan<char> digits)
     {
         long value = 0;
         foreach (var digit in digits)

@@ -5,7 +5,7 @@ public sealed class YamlSequence : YamlNode
 {
     private readonly IReadOnlyList<YamlNode> _items;
 
-    internal YamlSequence(YamlPlace at, string? tag, IReadOnlyList<YamlNode> items)
+    internal YamlSequence(YamlPosition at, string? tag, IReadOnlyList<YamlNode> items)
         : base(at, tag) => _items = items;
 
     public override IReadOnlyList<YamlNode> Items => _items;

@@ -10,22 +10,22 @@ internal sealed class YamlTreeBuilder(
     int linesBefore,
     List<YamlNode> documents,
     List<YamlError> errors,
-    Budget? budget
+    EvaluationBudget? budget
 )
 {
-    private readonly Dictionary<string, Anchored> _anchors = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, AnchoredNode> _anchors = new(StringComparer.Ordinal);
 
     /// <summary>A pool of reusable lists for child rows. It holds at most one list per nesting level.</summary>
-    private readonly Stack<List<YamlRow>> _lists = new();
+    private readonly Stack<List<YamlRow>> _childListPool = new();
     private readonly List<YamlRow> _rows = [];
-    private readonly List<string> _texts = [];
-    private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
-    private int _nodes;
-    private long _characters;
-    private int _deepest;
+    private readonly List<string> _stringTable = [];
+    private readonly Dictionary<string, int> _stringIndexes = new(StringComparer.Ordinal);
+    private int _nodeCount;
+    private long _characterCount;
+    private int _maxDepthReached;
 
     /// <summary>The start position of the last node that was read.</summary>
-    public Mark ReadUpTo { get; private set; } = Mark.Empty;
+    public Mark LastNodeStart { get; private set; } = Mark.Empty;
 
     /// <summary>Reads all documents from the text.</summary>
     /// <exception cref="YamlException">The text is invalid or exceeds a limit. The documents read so far are kept.</exception>
@@ -42,8 +42,8 @@ internal sealed class YamlTreeBuilder(
             _anchors.Clear();
             _rows.Clear();
             Advance(parser);
-            var top = Node(parser, 1);
-            var root = new YamlDocument(path, [.. _rows], _texts).NodeOf(top);
+            var top = ReadNode(parser, 1);
+            var root = new YamlDocument(path, [.. _rows], _stringTable).CreateNode(top);
             if (!root.IsNull)
             {
                 documents.Add(root);
@@ -52,61 +52,61 @@ internal sealed class YamlTreeBuilder(
     }
 
     // On entry, the parser is positioned on the node's first event. On return, it is positioned on the node's last event.
-    private YamlRow Node(Parser parser, int depth)
+    private YamlRow ReadNode(Parser parser, int depth)
     {
         var start = parser.Current!;
-        Enter(start, depth);
+        BeginNode(start, depth);
         if (start is not NodeEvent { Anchor.IsEmpty: false } named)
         {
-            return Content(parser, depth);
+            return ReadNodeContent(parser, depth);
         }
 
-        var (nodesBefore, charactersBefore, deepestBefore) = (_nodes, _characters, _deepest);
-        _deepest = depth;
-        var node = Content(parser, depth);
-        _anchors[named.Anchor.Value] = new Anchored(
+        var (nodesBefore, charactersBefore, deepestBefore) = (_nodeCount, _characterCount, _maxDepthReached);
+        _maxDepthReached = depth;
+        var node = ReadNodeContent(parser, depth);
+        _anchors[named.Anchor.Value] = new AnchoredNode(
             node,
-            1 + _nodes - nodesBefore,
-            _characters - charactersBefore,
-            1 + _deepest - depth
+            1 + _nodeCount - nodesBefore,
+            _characterCount - charactersBefore,
+            1 + _maxDepthReached - depth
         );
-        _deepest = Math.Max(_deepest, deepestBefore);
+        _maxDepthReached = Math.Max(_maxDepthReached, deepestBefore);
         return node;
     }
 
-    private YamlRow Content(Parser parser, int depth) =>
+    private YamlRow ReadNodeContent(Parser parser, int depth) =>
         parser.Current switch
         {
-            AnchorAlias alias => Alias(alias, depth),
-            Scalar scalar => RowAt(
+            AnchorAlias alias => ResolveAlias(alias, depth),
+            Scalar scalar => CreateRow(
                 scalar,
                 scalar.Style switch
                 {
-                    ScalarStyle.Plain => YamlForm.Plain,
-                    ScalarStyle.Literal or ScalarStyle.Folded => YamlForm.Block,
-                    _ => YamlForm.Quoted,
+                    ScalarStyle.Plain => YamlNodeForm.PlainScalar,
+                    ScalarStyle.Literal or ScalarStyle.Folded => YamlNodeForm.BlockScalar,
+                    _ => YamlNodeForm.QuotedScalar,
                 },
-                NumberOf(scalar.Value),
+                InternString(scalar.Value),
                 0
             ),
-            SequenceStart => Sequence(parser, depth),
-            MappingStart => Mapping(parser, depth),
+            SequenceStart => ReadSequence(parser, depth),
+            MappingStart => ReadMapping(parser, depth),
             var other => throw new YamlException(other!.Start, other.End, "Unexpected event."),
         };
 
-    private void Enter(ParsingEvent start, int depth)
+    private void BeginNode(ParsingEvent start, int depth)
     {
         if (depth > YamlReader.DepthLimit)
         {
             throw new YamlLimitException(start.Start, $"YAML: nested deeper than {YamlReader.DepthLimit} levels.");
         }
 
-        _deepest = Math.Max(_deepest, depth);
-        ReadUpTo = start.Start;
-        Spend(1, start);
+        _maxDepthReached = Math.Max(_maxDepthReached, depth);
+        LastNodeStart = start.Start;
+        AddToNodeCount(1, start);
     }
 
-    private YamlRow Alias(AnchorAlias alias, int depth)
+    private YamlRow ResolveAlias(AnchorAlias alias, int depth)
     {
         if (!_anchors.TryGetValue(alias.Value.Value, out var target))
         {
@@ -118,13 +118,15 @@ internal sealed class YamlTreeBuilder(
             throw new YamlLimitException(alias.Start, $"YAML: aliases nest deeper than {YamlReader.DepthLimit} levels.");
         }
 
-        _deepest = Math.Max(_deepest, depth + target.Height - 1);
-        Spend(target.Weight, alias);
-        _characters += target.Characters;
+        _maxDepthReached = Math.Max(_maxDepthReached, depth + target.Height - 1);
+        AddToNodeCount(target.NodeCount, alias);
+        _characterCount += target.CharacterCount;
         try
         {
             // An alias shares the rows of its anchor, but consumers of the document process it as a full copy.
-            budget?.Spend((target.Weight * Budget.StepsOfValue) + (target.Characters / Budget.CharactersAStep));
+            budget?.Spend(
+                (target.NodeCount * EvaluationBudget.StepsPerValue) + (target.CharacterCount / EvaluationBudget.CharactersPerStep)
+            );
         }
         catch (EvaluationException failure)
         {
@@ -133,83 +135,85 @@ internal sealed class YamlTreeBuilder(
 
         return target.Node with
         {
-            Line = LineOf(alias),
+            Line = GetLine(alias),
             Column = (int)alias.Start.Column,
         };
     }
 
-    private YamlRow Sequence(Parser parser, int depth)
+    private YamlRow ReadSequence(Parser parser, int depth)
     {
         var start = (SequenceStart)parser.Current!;
-        var items = _lists.TryPop(out var used) ? used : [];
-        while (Next(parser) is not SequenceEnd)
+        var items = _childListPool.TryPop(out var pooled) ? pooled : [];
+        while (ReadNextEvent(parser) is not SequenceEnd)
         {
-            items.Add(Node(parser, depth + 1));
+            items.Add(ReadNode(parser, depth + 1));
         }
 
-        return WithChildren(start, YamlForm.Sequence, items);
+        return CreateCollectionRow(start, YamlNodeForm.Sequence, items);
     }
 
-    private YamlRow Mapping(Parser parser, int depth)
+    private YamlRow ReadMapping(Parser parser, int depth)
     {
         var start = (MappingStart)parser.Current!;
-        var entries = _lists.TryPop(out var used) ? used : [];
+        var entries = _childListPool.TryPop(out var pooled) ? pooled : [];
         List<YamlRow>? merged = null;
-        Dictionary<int, int>? places = null;
-        var form = YamlForm.Mapping;
-        while (Next(parser) is var written and not MappingEnd)
+        Dictionary<int, int>? entryIndexes = null;
+        var form = YamlNodeForm.Mapping;
+        while (ReadNextEvent(parser) is var keyEvent and not MappingEnd)
         {
-            var key = Node(parser, depth + 1);
-            Next(parser);
-            var value = Node(parser, depth + 1);
-            if (written is Scalar { Style: ScalarStyle.Plain, Value: "<<" })
+            var key = ReadNode(parser, depth + 1);
+            ReadNextEvent(parser);
+            var value = ReadNode(parser, depth + 1);
+            if (keyEvent is Scalar { Style: ScalarStyle.Plain, Value: "<<" })
             {
-                Merge(value, merged ??= []);
+                AddMergedEntries(value, merged ??= []);
             }
-            else if (key.Form is not (YamlForm.Plain or YamlForm.Quoted or YamlForm.Block))
+            else if (key.Form is not (YamlNodeForm.PlainScalar or YamlNodeForm.QuotedScalar or YamlNodeForm.BlockScalar))
             {
-                form = YamlForm.MappingWithOtherKeys;
-                errors.Add(new YamlError(PositionOf(key), "YAML: a mapping key that is not plain text is not read."));
+                form = YamlNodeForm.MappingWithComplexKeys;
+                errors.Add(new YamlError(GetPosition(key), "YAML: a mapping key that is not plain text is not read."));
             }
-            else if (Add(value with { Key = key.Content, KeyLine = key.Line, KeyColumn = key.Column }, replaces: true))
+            else if (
+                AddEntry(value with { KeyIndex = key.ContentIndex, KeyLine = key.Line, KeyColumn = key.Column }, overwrite: true)
+            )
             {
                 // Parsers that accept duplicate keys use the last value.
-                errors.Add(new YamlError(PositionOf(key), "YAML: a mapping has a duplicate key; the last value is used."));
+                errors.Add(new YamlError(GetPosition(key), "YAML: a mapping has a duplicate key; the last value is used."));
             }
         }
 
         // Explicit keys override merged keys, and earlier merge sources override later ones (YAML merge key specification).
         for (var i = 0; i < merged?.Count; i++)
         {
-            Add(merged[i], replaces: false);
+            AddEntry(merged[i], overwrite: false);
         }
 
-        return WithChildren(start, form, entries);
+        return CreateCollectionRow(start, form, entries);
 
         // Returns true if the key already existed.
-        bool Add(in YamlRow entry, bool replaces)
+        bool AddEntry(in YamlRow entry, bool overwrite)
         {
-            var place = PlaceOf(entry.Key);
-            if (place < 0)
+            var existingIndex = FindEntryIndex(entry.KeyIndex);
+            if (existingIndex < 0)
             {
-                places?.Add(entry.Key, entries.Count);
+                entryIndexes?.Add(entry.KeyIndex, entries.Count);
                 entries.Add(entry);
             }
-            else if (replaces)
+            else if (overwrite)
             {
-                entries[place] = entry;
+                entries[existingIndex] = entry;
             }
 
-            return place >= 0;
+            return existingIndex >= 0;
         }
 
         // Most mappings are small, so an index is built only for large ones.
-        int PlaceOf(int key)
+        int FindEntryIndex(int key)
         {
             if (entries.Count < 8)
             {
                 var at = entries.Count - 1;
-                while (at >= 0 && entries[at].Key != key)
+                while (at >= 0 && entries[at].KeyIndex != key)
                 {
                     at--;
                 }
@@ -217,38 +221,40 @@ internal sealed class YamlTreeBuilder(
                 return at;
             }
 
-            places ??= entries.Index().ToDictionary(e => e.Item.Key, e => e.Index);
-            return places.GetValueOrDefault(key, -1);
+            entryIndexes ??= entries.Index().ToDictionary(e => e.Item.KeyIndex, e => e.Index);
+            return entryIndexes.GetValueOrDefault(key, -1);
         }
     }
 
     /// <summary>Adds the entries of the mapping, or sequence of mappings, that a merge key refers to.</summary>
-    private void Merge(YamlRow value, List<YamlRow> merged)
+    private void AddMergedEntries(YamlRow value, List<YamlRow> merged)
     {
         switch (value.Form)
         {
-            case YamlForm.Mapping or YamlForm.MappingWithOtherKeys:
-                merged.AddRange(_rows.Slice(value.Content, value.Count));
+            case YamlNodeForm.Mapping or YamlNodeForm.MappingWithComplexKeys:
+                merged.AddRange(_rows.Slice(value.ContentIndex, value.ChildCount));
                 break;
-            case YamlForm.Sequence:
-                _rows.Slice(value.Content, value.Count).ForEach(item => Merge(item, merged));
+            case YamlNodeForm.Sequence:
+                _rows.Slice(value.ContentIndex, value.ChildCount).ForEach(item => AddMergedEntries(item, merged));
                 break;
             default:
-                errors.Add(new YamlError(PositionOf(value), "YAML: a merge key is ignored, because its value is not a mapping."));
+                errors.Add(
+                    new YamlError(GetPosition(value), "YAML: a merge key is ignored, because its value is not a mapping.")
+                );
                 break;
         }
     }
 
-    private YamlRow WithChildren(NodeEvent start, YamlForm form, List<YamlRow> children)
+    private YamlRow CreateCollectionRow(NodeEvent start, YamlNodeForm form, List<YamlRow> children)
     {
-        var row = RowAt(start, form, _rows.Count, children.Count);
+        var row = CreateRow(start, form, _rows.Count, children.Count);
         _rows.AddRange(children);
         children.Clear();
-        _lists.Push(children);
+        _childListPool.Push(children);
         return row;
     }
 
-    private ParsingEvent Next(Parser parser)
+    private ParsingEvent ReadNextEvent(Parser parser)
     {
         Advance(parser);
         return parser.Current ?? throw new YamlException("Unexpected end of the file.");
@@ -264,50 +270,50 @@ internal sealed class YamlTreeBuilder(
         catch (Exception fault)
             when (fault is InvalidOperationException or ArgumentException or FormatException or OverflowException)
         {
-            throw new YamlException(ReadUpTo, ReadUpTo, "The scanner failed.", fault);
+            throw new YamlException(LastNodeStart, LastNodeStart, "The scanner failed.", fault);
         }
     }
 
-    private void Spend(int nodes, ParsingEvent at)
+    private void AddToNodeCount(int nodes, ParsingEvent at)
     {
-        _nodes += nodes;
-        if (_nodes > YamlReader.NodeLimit)
+        _nodeCount += nodes;
+        if (_nodeCount > YamlReader.NodeLimit)
         {
             throw new YamlLimitException(at.Start, $"YAML: more than {YamlReader.NodeLimit} nodes after expanding aliases.");
         }
     }
 
     /// <summary>Returns the index of a string in the string table. Keys and most values repeat in every document.</summary>
-    private int NumberOf(string text)
+    private int InternString(string text)
     {
-        _characters += text.Length;
-        if (!_numbers.TryGetValue(text, out var number))
+        _characterCount += text.Length;
+        if (!_stringIndexes.TryGetValue(text, out var index))
         {
-            _numbers.Add(text, number = _texts.Count);
-            _texts.Add(text);
+            _stringIndexes.Add(text, index = _stringTable.Count);
+            _stringTable.Add(text);
         }
 
-        return number;
+        return index;
     }
 
-    private YamlRow RowAt(NodeEvent start, YamlForm form, int content, int count) =>
+    private YamlRow CreateRow(NodeEvent start, YamlNodeForm form, int content, int count) =>
         new(
             form,
-            LineOf(start),
+            GetLine(start),
             (int)start.Start.Column,
-            start.Tag.IsEmpty || start.Tag.IsNonSpecific ? YamlRow.NoTag : NumberOf(start.Tag.Value),
+            start.Tag.IsEmpty || start.Tag.IsNonSpecific ? YamlRow.NoTag : InternString(start.Tag.Value),
             content,
             count
         );
 
-    private int LineOf(ParsingEvent at) => (int)at.Start.Line + linesBefore;
+    private int GetLine(ParsingEvent at) => (int)at.Start.Line + linesBefore;
 
-    private SourcePosition PositionOf(in YamlRow row) => new(path, row.Line, row.Column);
+    private SourcePosition GetPosition(in YamlRow row) => new(path, row.Line, row.Column);
 
     /// <summary>Represents an anchored node that aliases can refer to.</summary>
     /// <param name="Node">The row of the node.</param>
-    /// <param name="Weight">The number of nodes in the subtree, after expanding aliases.</param>
-    /// <param name="Characters">The total string length in the subtree, after expanding aliases.</param>
+    /// <param name="NodeCount">The number of nodes in the subtree, after expanding aliases.</param>
+    /// <param name="CharacterCount">The total string length in the subtree, after expanding aliases.</param>
     /// <param name="Height">The height of the subtree, after expanding aliases; 1 for a scalar.</param>
-    private readonly record struct Anchored(YamlRow Node, int Weight, long Characters, int Height);
+    private readonly record struct AnchoredNode(YamlRow Node, int NodeCount, long CharacterCount, int Height);
 }

@@ -102,11 +102,18 @@ public sealed record ChangeEffect
 /// <param name="FromPercent">The estimated availability before the change, in percent.</param>
 /// <param name="ToPercent">The estimated availability after the change, in percent.</param>
 /// <param name="IsStated">True if the user specified all figures of the estimate before the change.</param>
-public sealed record AvailabilityGain(string EntryPointId, Mode Mode, double FromPercent, double ToPercent, bool IsStated = false)
+public sealed record AvailabilityGain(
+    string EntryPointId,
+    OperationMode Mode,
+    double FromPercent,
+    double ToPercent,
+    bool IsStated = false
+)
 {
     /// <summary>The saved downtime, in minutes per 365-day year.</summary>
     public double MinutesPerYear =>
-        EntryPointAvailability.MinutesPerYear(FromPercent) - EntryPointAvailability.MinutesPerYear(ToPercent);
+        EntryPointAvailability.GetDowntimeMinutesPerYear(FromPercent)
+        - EntryPointAvailability.GetDowntimeMinutesPerYear(ToPercent);
 }
 
 /// <summary>The changes to make with a given budget.</summary>

@@ -6,7 +6,7 @@ namespace Spof.Model;
 public sealed record Assessment
 {
     /// <summary>The default value of <see cref="LeastCoverage"/>.</summary>
-    public const double UsualLeastCoverage = 50;
+    public const double DefaultMinimumCoverage = 50;
 
     /// <summary>The system that was analyzed.</summary>
     public required SystemModel System { get; init; }
@@ -18,11 +18,11 @@ public sealed record Assessment
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
     /// <summary>The findings of the analyzed targets and of the code, except those that are turned off.</summary>
-    public IEnumerable<Finding> JudgedFindings =>
+    public IEnumerable<Finding> AnalyzedFindings =>
         Findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: > FindingLevel.None });
 
-    /// <summary>The findings of <see cref="JudgedFindings"/> that are not accepted risks.</summary>
-    public IEnumerable<Finding> OpenFindings => JudgedFindings.Where(f => !f.IsAccepted);
+    /// <summary>The findings of <see cref="AnalyzedFindings"/> that are not accepted risks.</summary>
+    public IEnumerable<Finding> UnacceptedFindings => AnalyzedFindings.Where(f => !f.IsAccepted);
 
     /// <summary>The changes compared with the baseline; null without a baseline.</summary>
     public SystemChanges? Changes { get; init; }
@@ -32,34 +32,37 @@ public sealed record Assessment
         Targets.FirstOrDefault(t => !t.Advice.IsEmpty) is { } target ? (target.TargetId, target.Advice[0]) : null;
 
     /// <summary>The minimum coverage, in percent. With less coverage, the result is inconclusive.</summary>
-    public double LeastCoverage { get; init; } = UsualLeastCoverage;
+    public double LeastCoverage { get; init; } = DefaultMinimumCoverage;
 
     /// <summary>The kind of input that the result is based on, which limits its conclusions.</summary>
     [JsonIgnore]
-    public AnswerBasis Basis
+    public AssessmentBasis Basis
     {
         get
         {
-            if (System.FindNeedOfUnreadRepository() is not null)
+            if (System.FindDependencyOnUnreadRepository() is not null)
             {
-                return AnswerBasis.TooLittle;
+                return AssessmentBasis.TooLittle;
             }
 
-            var isDeployed = System.IsProductionRead;
-            var isUnread = System.Gaps.Any(g => g.Deploys is not null);
+            var isDeployed = System.HasProductionDeployment;
+            var hasUnreadDeployment = System.Gaps.Any(g => g.Deploys is not null);
             var hasFallbackTarget = System.Targets.Any(t => t.StandsInFor is not null);
-            if (LeastCoverage > 0 && (hasFallbackTarget || (isDeployed ? System.Coverage.Share * 100 < LeastCoverage : isUnread)))
+            if (
+                LeastCoverage > 0
+                && (hasFallbackTarget || (isDeployed ? System.Coverage.Share * 100 < LeastCoverage : hasUnreadDeployment))
+            )
             {
-                return AnswerBasis.TooLittle;
+                return AssessmentBasis.TooLittle;
             }
 
-            return isDeployed ? AnswerBasis.Deployment : AnswerBasis.CodeAlone;
+            return isDeployed ? AssessmentBasis.Deployment : AssessmentBasis.CodeAlone;
         }
     }
 }
 
 /// <summary>Specifies the kind of input that an assessment is based on.</summary>
-public enum AnswerBasis
+public enum AssessmentBasis
 {
     /// <summary>The deployment was read with enough coverage for a conclusive result.</summary>
     Deployment,
@@ -81,7 +84,7 @@ public sealed record TargetAssessment
     public ImmutableArray<EntryPointAssessment> EntryPoints { get; init; } = [];
 
     /// <summary>The unresolved calls of each entry point that has any.</summary>
-    public ImmutableArray<OpenCalls> OpenCalls { get; init; } = [];
+    public ImmutableArray<UnresolvedCallList> OpenCalls { get; init; } = [];
 
     /// <summary>Whether the remaining instances can handle the load after a failure; null if no load is known.</summary>
     public CapacityAssessment? Capacity { get; init; }
@@ -90,7 +93,7 @@ public sealed record TargetAssessment
     public ImmutableArray<RequestAssessment> Requests { get; init; } = [];
 
     /// <summary>The blast radius of each failure domain, third party and shared resource, by cause.</summary>
-    public ImmutableArray<JointLoss> JointLosses { get; init; } = [];
+    public ImmutableArray<CommonCauseFailure> JointLosses { get; init; } = [];
 
     /// <summary>The recommended changes, in order of priority. Only analyzed targets have advice.</summary>
     public ImmutableArray<Advice> Advice { get; init; } = [];
@@ -102,11 +105,11 @@ public sealed record TargetAssessment
     public ImmutableArray<HigherOrderCutSets> HigherOrders { get; init; } = [];
 
     /// <summary>The parts of the result that are omitted because they take too long or cannot be computed.</summary>
-    public ImmutableArray<LeftOut> LeftOut { get; init; } = [];
+    public ImmutableArray<SkippedAnalysis> LeftOut { get; init; } = [];
 }
 
 /// <summary>The operation of an entry point that is analyzed.</summary>
-public enum Mode
+public enum OperationMode
 {
     /// <summary>Serving requests that only read.</summary>
     Read,
@@ -125,7 +128,7 @@ public sealed record EntryPointAssessment
     public required string EntryPointId { get; init; }
 
     /// <summary>The operation that was analyzed.</summary>
-    public required Mode Mode { get; init; }
+    public required OperationMode Mode { get; init; }
 
     /// <summary>The minimal cut sets up to the requested order, smallest first.</summary>
     public ImmutableArray<CutSet> CutSets { get; init; } = [];
@@ -143,7 +146,7 @@ public enum FailureClass
 }
 
 /// <summary>Specifies whether an outage is certain or depends on an unknown value.</summary>
-public enum Verdict
+public enum OutageCertainty
 {
     /// <summary>The entry point is down even with the best case for every unknown value.</summary>
     Certain,
@@ -166,9 +169,9 @@ public sealed record FailureEvent(FailureClass Class, string NodeId, int Count =
 /// <param name="Unknowns">The unknown values that a possible cut set depends on.</param>
 public sealed record CutSet(
     ImmutableArray<FailureEvent> Events,
-    Verdict Verdict,
+    OutageCertainty Verdict,
     ImmutableArray<string> Witness,
-    ImmutableArray<Unknown> Unknowns
+    ImmutableArray<UnknownFact> Unknowns
 )
 {
     /// <summary>The number of failures.</summary>
@@ -176,13 +179,13 @@ public sealed record CutSet(
     {
         get
         {
-            var losses = 0;
+            var failureCount = 0;
             foreach (var e in Events)
             {
-                losses += e.Count;
+                failureCount += e.Count;
             }
 
-            return losses;
+            return failureCount;
         }
     }
 }
@@ -200,7 +203,7 @@ public enum FindingLevel
 public sealed record Finding
 {
     /// <summary>The largest number of characters in a <see cref="Message"/>. Lists belong in the other members.</summary>
-    public const int MaxMessageLength = Text.MessageText.MaxLength;
+    public const int MaxMessageLength = Text.DiagnosticMessageFormatter.MaxLength;
 
     /// <summary>The id of the rule, such as <c>SPOF7010</c>.</summary>
     public required string RuleId { get; init; }
@@ -230,7 +233,7 @@ public sealed record Finding
     public FailureClass? Class { get; init; }
 
     /// <summary>The operations that fail, sorted.</summary>
-    public ImmutableArray<Mode> Modes { get; init; } = [];
+    public ImmutableArray<OperationMode> Modes { get; init; } = [];
 
     /// <summary>The ids of both nodes of a double failure; empty for a single failure.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
@@ -264,7 +267,7 @@ public sealed record Finding
     public required Confidence Confidence { get; init; }
 
     /// <summary>Whether the outage is certain or depends on an unknown value.</summary>
-    public required Verdict Verdict { get; init; }
+    public required OutageCertainty Verdict { get; init; }
 
     /// <summary>The recommended fix. The first sentence is the action; further sentences give details and caveats.</summary>
     public required string Fix { get; init; }
@@ -276,7 +279,7 @@ public sealed record Finding
     public string? Advice { get; init; }
 
     /// <summary>The unknown values that the finding depends on.</summary>
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 
     /// <summary>
     /// The first 16 hex digits of a SHA-256 hash of the rule id, the logical node id and a discriminator. It does not depend on
@@ -288,7 +291,7 @@ public sealed record Finding
     public Acceptance? Acceptance { get; init; }
 
     /// <summary>The acceptance as it is written in the code or a manifest; null if there is none.</summary>
-    public StatedAcceptance? Stated { get; init; }
+    public DeclaredAcceptance? Stated { get; init; }
 
     /// <summary>
     /// The suppression of the same problem for another scanner; null if there is none. It has no owner or expiry date, so it
@@ -313,14 +316,14 @@ public sealed record Finding
     /// True when one failure certainly takes down requests or background work, and the finding is at least a warning.
     /// </summary>
     [JsonIgnore]
-    public bool StopsAlone =>
+    public bool IsCertainSingleFailure =>
         this
             is {
                 Nodes.IsEmpty: true,
                 Stops.IsEmpty: false,
-                Verdict: Verdict.Certain,
+                Verdict: OutageCertainty.Certain,
                 Level: > FindingLevel.Note,
-                Modes: not [Mode.Start]
+                Modes: not [OperationMode.Start]
             }
         && IsAboutFailure;
 
@@ -330,15 +333,15 @@ public sealed record Finding
     /// declaration in the manifest or, without one, the configuration key.
     /// </summary>
     [JsonIgnore]
-    public Evidence? Place => ChangedLine ?? UsualPlace;
+    public Evidence? PrimaryEvidence => ChangedLine ?? DefaultPrimaryEvidence;
 
     /// <summary>
-    /// The changed line nearest to the evidence if a change caused the finding. It overrides <see cref="Place"/>.
+    /// The changed line nearest to the evidence if a change caused the finding. It overrides <see cref="PrimaryEvidence"/>.
     /// </summary>
     [JsonIgnore]
     public Evidence? ChangedLine { get; init; }
 
-    private Evidence? UsualPlace
+    private Evidence? DefaultPrimaryEvidence
     {
         get
         {

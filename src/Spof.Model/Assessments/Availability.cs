@@ -20,7 +20,7 @@ public sealed record EntryPointAvailability
     public required string EntryPointId { get; init; }
 
     /// <summary>The operation that the estimate applies to.</summary>
-    public required Mode Mode { get; init; }
+    public required OperationMode Mode { get; init; }
 
     /// <summary>
     /// The availability in percent, with dependencies of unknown strength counted as hard and the best case for other
@@ -57,7 +57,7 @@ public sealed record EntryPointAvailability
     public ImmutableArray<AvailabilityShare> Shares { get; init; } = [];
 
     /// <summary>Returns the expected downtime in minutes a year.</summary>
-    public static double MinutesPerYear(double percent) => (100 - percent) / 100 * MinutesInYear;
+    public static double GetDowntimeMinutesPerYear(double percent) => (100 - percent) / 100 * MinutesInYear;
 }
 
 /// <summary>

@@ -12,11 +12,11 @@ namespace Spof.Model;
 /// <param name="Broken">The paths of the inputs that have errors.</param>
 /// <param name="Unread">The reasons why inputs were not read completely.</param>
 public sealed record Baseline(
-    ImmutableArray<KnownFinding> Findings,
-    ImmutableArray<KnownEntryPoint> EntryPoints,
-    ImmutableArray<KnownTarget> Targets,
-    ImmutableArray<KnownComponent> Components,
-    ImmutableArray<KnownAddress> Unresolved,
+    ImmutableArray<BaselineFinding> Findings,
+    ImmutableArray<BaselineEntryPoint> EntryPoints,
+    ImmutableArray<BaselineTarget> Targets,
+    ImmutableArray<BaselineComponent> Components,
+    ImmutableArray<BaselineAddress> Unresolved,
     ImmutableArray<string> Broken,
     ImmutableArray<string> Unread
 )
@@ -34,7 +34,7 @@ public sealed record Baseline(
 /// <param name="Unknowns">
 /// The subjects of its <see cref="DeploymentTarget.Unknowns"/>, such as the id of a Service without pods.
 /// </param>
-public sealed record KnownTarget(string Id, bool IsAnalyzed, ImmutableArray<string> Unknowns);
+public sealed record BaselineTarget(string Id, bool IsAnalyzed, ImmutableArray<string> Unknowns);
 
 /// <summary>How much the entry points of tiers 0 to 2 depend on a component.</summary>
 public enum ComponentUsage
@@ -52,7 +52,7 @@ public enum ComponentUsage
 /// <summary>
 /// The facts about a <see cref="Component"/> that show whether a change removes it, disconnects it or weakens it.
 /// </summary>
-public sealed record KnownComponent
+public sealed record BaselineComponent
 {
     /// <summary>The id of the component's deployment target.</summary>
     public required string TargetId { get; init; }
@@ -117,12 +117,12 @@ public sealed record KnownComponent
 /// <param name="Text">The host, or the name of the client or variable.</param>
 /// <param name="Technology">The protocol of the client; null if no client is known.</param>
 /// <param name="IsRequired">False if the caller works without it.</param>
-public sealed record KnownAddress(string Caller, string Text, string? Technology, bool IsRequired);
+public sealed record BaselineAddress(string Caller, string Text, string? Technology, bool IsRequired);
 
 /// <summary>
 /// The members of a <see cref="Finding"/> that identify it in a later scan and show whether it has become worse.
 /// </summary>
-public sealed record KnownFinding(
+public sealed record BaselineFinding(
     string RuleId,
     string NodeId,
     string NodeName,
@@ -143,4 +143,4 @@ public sealed record KnownFinding(
 /// <summary>
 /// The members of an <see cref="EntryPoint"/> that identify its requests in a later scan, even if routes are regrouped.
 /// </summary>
-public sealed record KnownEntryPoint(string TargetId, string Id, string Name, ImmutableArray<string> Routes);
+public sealed record BaselineEntryPoint(string TargetId, string Id, string Name, ImmutableArray<string> Routes);

@@ -7,14 +7,14 @@ public sealed record CapacityAssessment
     public decimal LoadFactor { get; init; } = 1;
 
     /// <summary>One entry for each component that has a known load or several instances.</summary>
-    public ImmutableArray<GroupLoad> Groups { get; init; } = [];
+    public ImmutableArray<ComponentLoad> Groups { get; init; } = [];
 
     /// <summary>Each single failure that causes an overload, with its consequences.</summary>
-    public ImmutableArray<Cascade> Cascades { get; init; } = [];
+    public ImmutableArray<CascadingFailure> Cascades { get; init; } = [];
 }
 
 /// <summary>The load on the instances of one component, before and after a failure.</summary>
-public sealed record GroupLoad
+public sealed record ComponentLoad
 {
     /// <summary>The id of the component.</summary>
     public required string ComponentId { get; init; }
@@ -41,10 +41,10 @@ public sealed record GroupLoad
     public ImmutableArray<SurvivorLoad> Losses { get; init; } = [];
 
     /// <summary>
-    /// The worst result of the failures that leave an instance running; <see cref="LoadVerdict.NoneLeft"/> if none does. Null
+    /// The worst result of the failures that leave an instance running; <see cref="LoadOutcome.NoneLeft"/> if none does. Null
     /// if the load is unknown.
     /// </summary>
-    public LoadVerdict? Verdict { get; init; }
+    public LoadOutcome? Verdict { get; init; }
 
     /// <summary>The smallest <see cref="SurvivorLoad.Margin"/> of the analyzed failures.</summary>
     public decimal? Margin { get; init; }
@@ -54,7 +54,7 @@ public sealed record GroupLoad
 }
 
 /// <summary>Specifies whether the instances that remain after a failure can handle the load.</summary>
-public enum LoadVerdict
+public enum LoadOutcome
 {
     /// <summary>The remaining instances can handle the load.</summary>
     Carried,
@@ -86,7 +86,7 @@ public sealed record SurvivorLoad(
     int Lost,
     decimal? Utilisation,
     decimal? Margin,
-    LoadVerdict Verdict,
+    LoadOutcome Verdict,
     string? Reason = null
 );
 
@@ -100,13 +100,13 @@ public sealed record SurvivorLoad(
 /// <param name="Witness">
 /// The path of the failure: component ids from an overloaded component to the most critical of these entry points.
 /// </param>
-public sealed record Cascade(
+public sealed record CascadingFailure(
     FailureEvent Loss,
-    Verdict Verdict,
+    OutageCertainty Verdict,
     ImmutableArray<Overload> Steps,
     ImmutableArray<string> Stops,
     ImmutableArray<string> StopsByLoad,
-    ImmutableArray<Mode> Modes,
+    ImmutableArray<OperationMode> Modes,
     ImmutableArray<string> Witness
 );
 

@@ -10,7 +10,7 @@ public sealed record HigherOrderCutSets
     public required string EntryPointId { get; init; }
 
     /// <summary>The operation that was analyzed.</summary>
-    public required Mode Mode { get; init; }
+    public required OperationMode Mode { get; init; }
 
     /// <summary>
     /// The number of certain minimal cut sets of instances and third parties for each order, from 1 to the requested order.

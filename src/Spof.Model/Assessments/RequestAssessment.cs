@@ -7,10 +7,10 @@ public sealed record RequestAssessment
     public required string EntryPointId { get; init; }
 
     /// <summary>The component that can receive the most calls for one request; null if none is called more than once.</summary>
-    public CallMultiplication? Most { get; init; }
+    public RetryAmplification? Most { get; init; }
 
     /// <summary>The components that may still wait after their caller has timed out, sorted by id.</summary>
-    public ImmutableArray<LateAnswer> Late { get; init; } = [];
+    public ImmutableArray<TimeoutInversion> Late { get; init; } = [];
 
     /// <summary>The calls that no timeout limits on the path from the entry point.</summary>
     public ImmutableArray<CallHop> Unlimited { get; init; } = [];
@@ -33,7 +33,7 @@ public sealed record RequestAssessment
 /// <param name="Calls">The number of calls over all paths. It is a lower bound if the settings of a client are unknown.</param>
 /// <param name="Factor">The product of the attempts along the worst path.</param>
 /// <param name="Path">The worst path, from the entry point to the component.</param>
-public sealed record CallMultiplication(string ComponentId, double Calls, double Factor, ImmutableArray<CallHop> Path);
+public sealed record RetryAmplification(string ComponentId, double Calls, double Factor, ImmutableArray<CallHop> Path);
 
 /// <summary>A call from one component to another on a request path.</summary>
 /// <param name="FromId">The id of the calling component.</param>
@@ -47,7 +47,7 @@ public sealed record CallHop(string FromId, string ToId, int Attempts);
 /// <param name="CallerSeconds">The caller's timeout for one attempt, in seconds.</param>
 /// <param name="TargetId">The id of the dependency that the component may wait for longest.</param>
 /// <param name="TargetSeconds">The longest wait over all attempts, in seconds; null if there is no timeout.</param>
-public sealed record LateAnswer(
+public sealed record TimeoutInversion(
     string ComponentId,
     string CallerId,
     double CallerSeconds,

@@ -13,7 +13,7 @@ public sealed record SystemChanges
     public ImmutableArray<DowntimeChange> Downtimes { get; init; } = [];
 
     /// <summary>The components that were added or removed, or whose instance count changed.</summary>
-    public ImmutableArray<PartChange> Parts { get; init; } = [];
+    public ImmutableArray<ComponentChange> Parts { get; init; } = [];
 
     /// <summary>
     /// The coverage of the baseline, from 0 to 1, if more is unknown now; otherwise null. A resolved finding may then only be
@@ -38,7 +38,7 @@ public sealed record SystemChanges
     public ImmutableArray<string> UnreadEdits { get; init; } = [];
 
     /// <summary>The changes of findings whose severity is or was warning or error.</summary>
-    public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
+    public IEnumerable<FindingChange> NotableChanges => Findings.Where(c => c.Level >= FindingLevel.Warning);
 
     /// <summary>True if the change needs a reviewer's attention.</summary>
     public bool IsWorse =>
@@ -47,21 +47,21 @@ public sealed record SystemChanges
         || !Hidden.IsEmpty
         || !RelaxedSettings.IsEmpty
         || Downtimes.Any(d => d.IsWorse)
-        || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
+        || NotableChanges.Any(c => c.Kind <= FindingChangeKind.Accepted);
 
     /// <summary>
     /// True if there is nothing to report to a reviewer. Notes, moved files and counts without an effect are not reported.
     /// </summary>
-    public bool IsSilent =>
+    public bool HasNothingToReport =>
         !IsWorse
         && UnreadEdits.IsEmpty
         && Downtimes.IsEmpty
-        && Notable.All(c => c.Kind == ChangeKind.Moved)
+        && NotableChanges.All(c => c.Kind == FindingChangeKind.Moved)
         && !Parts.Any(p => p is { Before: null, IsThirdParty: true });
 }
 
 /// <summary>Specifies how a finding differs from the baseline.</summary>
-public enum ChangeKind
+public enum FindingChangeKind
 {
     /// <summary>The finding is new, or its risk is no longer accepted.</summary>
     New,
@@ -90,7 +90,12 @@ public enum ChangeKind
 /// <param name="Now">The current finding; null if it is resolved.</param>
 /// <param name="Before">The finding in the baseline; null if the baseline does not contain it.</param>
 /// <param name="AlsoStops">The services and routes that the failure takes down now, but did not in the baseline.</param>
-public sealed record FindingChange(ChangeKind Kind, Finding? Now, KnownFinding? Before, ImmutableArray<string> AlsoStops)
+public sealed record FindingChange(
+    FindingChangeKind Kind,
+    Finding? Now,
+    BaselineFinding? Before,
+    ImmutableArray<string> AlsoStops
+)
 {
     /// <summary>The higher of the previous and the current severity.</summary>
     public FindingLevel Level => (FindingLevel)Math.Max((int)(Now?.Level ?? 0), (int)(Before?.Level ?? 0));
@@ -119,4 +124,4 @@ public sealed record DowntimeChange(string EntryPoint, double? Before, double? N
 /// <param name="IsThirdParty">True for a third-party service.</param>
 /// <param name="Before">The instance count in the baseline; null if the component was added.</param>
 /// <param name="Now">The current instance count; null if the component was removed.</param>
-public sealed record PartChange(string Id, string Name, bool IsThirdParty, Count? Before, Count? Now);
+public sealed record ComponentChange(string Id, string Name, bool IsThirdParty, Count? Before, Count? Now);

@@ -15,7 +15,7 @@ public sealed record CodeModel
     public ImmutableArray<CodeFinding> Findings { get; init; } = [];
 
     /// <summary>The findings that can be decided only when the deployment of the code is known.</summary>
-    public ImmutableArray<OpenFinding> OpenFindings { get; init; } = [];
+    public ImmutableArray<DeferredFinding> OpenFindings { get; init; } = [];
 
     /// <summary>The inputs that could not be read completely.</summary>
     public ImmutableArray<Gap> Gaps { get; init; } = [];
@@ -27,7 +27,7 @@ public sealed record CodeModel
     public ImmutableArray<string> InternalDomains { get; init; } = [];
 
     /// <summary>The catalogs of referenced packages that have models of operators or Terraform modules.</summary>
-    public ImmutableArray<CatalogueText> PackageCatalogues { get; init; } = [];
+    public ImmutableArray<ExternalCatalogFile> PackageCatalogues { get; init; } = [];
 
     public static CodeModel Empty { get; } = new();
 }
@@ -168,7 +168,7 @@ public sealed record LoadQuality
 }
 
 /// <summary>The technology ids that the analysis treats specially. Library models define further ids.</summary>
-public static class Technology
+public static class TechnologyIds
 {
     public const string Http = "http";
     public const string Grpc = "grpc";
@@ -180,13 +180,13 @@ public static class Technology
     /// The prefix for calls through the Dapr sidecar. The name of the building block follows, spelled as in a Dapr component
     /// type. The host in the address of such a call is the name of the component, app or actor.
     /// </summary>
-    public const string Dapr = "dapr.";
-    public const string DaprApp = Dapr + "invoke";
-    public const string DaprActor = Dapr + "actor";
-    public const string DaprActorState = Dapr + "actorState";
-    public const string DaprWorkflow = Dapr + "workflow";
-    public const string DaprScheduler = Dapr + "scheduler";
-    public const string DaprPubSub = Dapr + "pubsub";
+    public const string DaprPrefix = "dapr.";
+    public const string DaprApp = DaprPrefix + "invoke";
+    public const string DaprActor = DaprPrefix + "actor";
+    public const string DaprActorState = DaprPrefix + "actorState";
+    public const string DaprWorkflow = DaprPrefix + "workflow";
+    public const string DaprScheduler = DaprPrefix + "scheduler";
+    public const string DaprPubSub = DaprPrefix + "pubsub";
 }
 
 /// <summary>A server that a catalog declares.</summary>
@@ -200,7 +200,7 @@ public sealed record CodeDependency
     /// <summary>The logical id: <c>code:&lt;assembly&gt;/&lt;client or type&gt;</c>.</summary>
     public required string Id { get; init; }
 
-    /// <summary>The kind of server, such as "http", "postgreSql" or "rabbitMq". See <see cref="Model.Technology"/>.</summary>
+    /// <summary>The kind of server, such as "http", "postgreSql" or "rabbitMq". See <see cref="Model.TechnologyIds"/>.</summary>
     public required string Technology { get; init; }
 
     /// <summary>The server that a custom library model declares. Null for a built-in technology.</summary>
@@ -219,7 +219,7 @@ public sealed record CodeDependency
     public Resilience Resilience { get; init; } = new();
 
     /// <summary>The effect on the caller when the dependency is unavailable.</summary>
-    public Strength Strength { get; init; } = Strength.Unknown;
+    public DependencyStrength Strength { get; init; } = DependencyStrength.Unknown;
 
     /// <summary>
     /// The ids of the dependencies in this project for which this one is the fallback. <see cref="Strength"/> then describes
@@ -228,10 +228,10 @@ public sealed record CodeDependency
     public ImmutableArray<string> AlternativeTo { get; init; } = [];
 
     /// <summary>Whether the code reads from the dependency, writes to it, or both.</summary>
-    public Access Access { get; init; } = Access.Both;
+    public AccessModes Access { get; init; } = AccessModes.Both;
 
     /// <summary>The phases in which the dependency is used. <c>Startup</c> alone means that it is not used later.</summary>
-    public Phase Phase { get; init; } = Phase.Request;
+    public UsagePhases Phase { get; init; } = UsagePhases.Request;
 
     /// <summary>True if a gateway needs it only for requests that it handles itself, not for those that it forwards.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -253,7 +253,7 @@ public sealed record CodeDependency
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Relevant facts that the code does not show, such as the strength of an unused registration.</summary>
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 }
 
 /// <summary>Specifies the source of an address in code.</summary>
@@ -364,7 +364,7 @@ public sealed record Resilience
 }
 
 /// <summary>Specifies the effect on the caller when a dependency is unavailable.</summary>
-public enum Strength
+public enum DependencyStrength
 {
     Unknown,
 
@@ -377,7 +377,7 @@ public enum Strength
 
 /// <summary>Specifies whether a dependency is used for reads, writes or both.</summary>
 [Flags]
-public enum Access
+public enum AccessModes
 {
     Read = 1,
     Write = 2,
@@ -386,7 +386,7 @@ public enum Access
 
 /// <summary>Specifies the phases of a program's lifetime in which a dependency is used.</summary>
 [Flags]
-public enum Phase
+public enum UsagePhases
 {
     Startup = 1,
     Request = 2,
@@ -430,7 +430,7 @@ public sealed record CodeFinding(
 )
 {
     /// <summary>The property key that marks a user-configured severity. Facts about the deployment do not change it.</summary>
-    public const string LevelStated = "levelStated";
+    public const string ConfiguredSeverityProperty = "levelStated";
 
     /// <summary>True if the code works only with a single instance, but the deployment runs several.</summary>
     [JsonIgnore]
@@ -438,12 +438,12 @@ public sealed record CodeFinding(
 
     /// <summary>True if only AppHosts and clusters run the code, and none of them defines an HTTP probe.</summary>
     [JsonIgnore]
-    public bool IsUnprobed { get; init; }
+    public bool HasNoHttpProbe { get; init; }
 
     /// <summary>The reason why the deployment removes the risk, as a clause; null if it does not.</summary>
     [JsonIgnore]
     public string? Mitigation { get; init; }
 
     /// <summary>The risk acceptance that is declared in code; null if there is none.</summary>
-    public StatedAcceptance? Stated { get; init; }
+    public DeclaredAcceptance? Stated { get; init; }
 }

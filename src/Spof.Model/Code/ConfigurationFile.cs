@@ -32,12 +32,12 @@ public sealed record Setting
     /// Otherwise null. It is used to resolve names such as "Production" or "orders-db", and is never printed directly or stored.
     /// </summary>
     [JsonIgnore]
-    public string? Plain { get; init; }
+    public string? NonSecretValue { get; init; }
 
     /// <summary>
     /// The value, including secrets, if it may be a connection string. It is used only to evaluate connection rules.
     /// </summary>
-    internal string? ConnectionText { get; init; }
+    internal string? RawConnectionString { get; init; }
 
     /// <summary>A redacted form of the value that is safe to display.</summary>
     public required string Display { get; init; }
@@ -46,7 +46,7 @@ public sealed record Setting
     /// True if the workload imports the value as part of a list (<c>envFrom</c>, <c>env_file</c>), so it may not use the value.
     /// </summary>
     [JsonIgnore]
-    public bool IsFromList { get; init; }
+    public bool IsBulkImported { get; init; }
 
     /// <summary>The reason why the value is unknown, such as a secret outside the repository; null if it is known.</summary>
     public string? UnknownReason { get; init; }

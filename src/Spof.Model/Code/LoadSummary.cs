@@ -2,7 +2,7 @@ namespace Spof.Model;
 
 /// <summary>Summarizes how completely the C# projects of a system were loaded.</summary>
 /// <param name="ProjectsByLoader">The number of projects for each loader: "source", "exact" or "binlog".</param>
-/// <param name="ReadFromSourceBecause">The number of projects read from source although a build was requested, by reason.</param>
+/// <param name="SourceFallbacksByReason">The number of projects read from source although a build was requested, by reason.</param>
 /// <param name="Files">The number of C# files.</param>
 /// <param name="PackagesStubbed">The number of distinct packages that were replaced by the tool's reference assemblies.</param>
 /// <param name="PackagesMissing">The number of distinct packages not found. Calls into them can only be matched by name.</param>
@@ -11,7 +11,7 @@ namespace Spof.Model;
 /// <param name="CallsMatchedByName">The number of unbound calls that were matched by name.</param>
 public sealed record LoadSummary(
     ImmutableSortedDictionary<string, int> ProjectsByLoader,
-    ImmutableSortedDictionary<string, int> ReadFromSourceBecause,
+    ImmutableSortedDictionary<string, int> SourceFallbacksByReason,
     int Files,
     int PackagesStubbed,
     int PackagesMissing,
@@ -25,8 +25,8 @@ public sealed record LoadSummary(
             CountBy(projects.Select(p => p.Load.Loader)),
             CountBy(projects.Select(p => p.Load.LoaderReason).OfType<string>()),
             projects.Sum(p => p.Load.Files),
-            Different(projects.SelectMany(p => p.Load.PackagesStubbed)),
-            Different(projects.SelectMany(p => p.Load.PackagesMissing)),
+            CountDistinctPackages(projects.SelectMany(p => p.Load.PackagesStubbed)),
+            CountDistinctPackages(projects.SelectMany(p => p.Load.PackagesMissing)),
             projects.Sum(p => p.Load.Candidates),
             projects.Sum(p => p.Load.Bound),
             projects.Sum(p => p.Load.MatchedByName)
@@ -37,5 +37,6 @@ public sealed record LoadSummary(
             .GroupBy(v => v, StringComparer.Ordinal)
             .ToImmutableSortedDictionary(g => g.Key, g => g.Count(), StringComparer.Ordinal);
 
-    private static int Different(IEnumerable<string> packages) => packages.Distinct(StringComparer.OrdinalIgnoreCase).Count();
+    private static int CountDistinctPackages(IEnumerable<string> packages) =>
+        packages.Distinct(StringComparer.OrdinalIgnoreCase).Count();
 }

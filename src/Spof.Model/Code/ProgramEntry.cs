@@ -42,9 +42,9 @@ public enum EntryKind
 public sealed record ProgramEntry(
     EntryKind Kind,
     string Name,
-    ImmutableArray<EntryNeed> Needs,
+    ImmutableArray<ProgramEntryDependency> Needs,
     Evidence? At,
-    ImmutableArray<Unknown> Unknowns
+    ImmutableArray<UnknownFact> Unknowns
 )
 {
     /// <summary>
@@ -54,7 +54,7 @@ public sealed record ProgramEntry(
 }
 
 /// <summary>The effect of an unavailable dependency on one request, message or run, weakest first.</summary>
-public enum NeedLevel
+public enum DependencyImpact
 {
     /// <summary>
     /// The dependency is called once, at startup or first use, and the result is cached. Later outages have no effect.
@@ -65,7 +65,7 @@ public enum NeedLevel
     Soft,
 
     /// <summary>
-    /// It is unknown whether the call is made or how its failure is handled. See <see cref="EntryNeed.Reason"/>.
+    /// It is unknown whether the call is made or how its failure is handled. See <see cref="ProgramEntryDependency.Reason"/>.
     /// </summary>
     Unknown,
 
@@ -79,7 +79,13 @@ public enum NeedLevel
 /// <param name="Access">Whether the entry reads from the dependency, writes to it, or both.</param>
 /// <param name="Reason">The reason why it is not a hard dependency; null if it is one.</param>
 /// <param name="Chain">The path from the entry to the remote call, with one location for each method on the way.</param>
-public sealed record EntryNeed(string Dependency, NeedLevel Level, Access Access, string? Reason, ImmutableArray<Evidence> Chain)
+public sealed record ProgramEntryDependency(
+    string Dependency,
+    DependencyImpact Level,
+    AccessModes Access,
+    string? Reason,
+    ImmutableArray<Evidence> Chain
+)
 {
     /// <summary>The setting that decides whether the entry makes the call; null if there is none.</summary>
     public SettingCondition? When { get; init; }

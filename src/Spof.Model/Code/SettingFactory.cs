@@ -23,11 +23,11 @@ public static class SettingFactory
         bool isPartial = false
     )
     {
-        var name = SettingName.Read(key);
+        var name = SettingKeyTraits.FromKey(key);
         var parsed = EndpointParser.Parse(raw);
-        var endpoints = TakesEndpoints(name, raw, parsed.Form) ? Convert(parsed.Endpoints, isSecret) : [];
+        var endpoints = ShouldExtractEndpoints(name, raw, parsed.Form) ? ToEndpointAddresses(parsed.Endpoints, isSecret) : [];
         var options = endpoints.IsEmpty ? ImmutableArray<string>.Empty : [.. parsed.Options];
-        var plain = isSecret || isPartial || !IsPlain(name, raw) ? null : raw.Trim();
+        var plain = isSecret || isPartial || !IsClearlyNotSecret(name, raw) ? null : raw.Trim();
         var mayBeConnectionString = !endpoints.IsEmpty || raw.Contains('=', StringComparison.Ordinal);
         var connectionString = mayBeConnectionString ? raw : plain;
         return new Setting
@@ -35,16 +35,16 @@ public static class SettingFactory
             Key = key,
             Endpoints = endpoints,
             Options = options,
-            CommandSeconds = endpoints.IsEmpty ? null : parsed.CommandSeconds,
-            Plain = plain,
-            ConnectionText = connectionString,
-            Display = Show(name, raw, endpoints, options, plain),
+            CommandSeconds = endpoints.IsEmpty ? null : parsed.CommandTimeoutSeconds,
+            NonSecretValue = plain,
+            RawConnectionString = connectionString,
+            Display = FormatForDisplay(name, raw, endpoints, options, plain),
             Evidence = evidence,
         };
     }
 
     /// <summary>Creates a setting whose value is not in the scanned files.</summary>
-    public static Setting Missing(string key, string reason, ImmutableArray<Evidence> evidence) =>
+    public static Setting CreateUnknown(string key, string reason, ImmutableArray<Evidence> evidence) =>
         new()
         {
             Key = key,
@@ -53,7 +53,7 @@ public static class SettingFactory
             Evidence = evidence,
         };
 
-    private static bool TakesEndpoints(SettingName name, string raw, AddressForm form)
+    private static bool ShouldExtractEndpoints(SettingKeyTraits name, string raw, AddressForm form)
     {
         if (name.IsNeverEndpoint || name.IsPassword)
         {
@@ -63,11 +63,11 @@ public static class SettingFactory
         return form switch
         {
             AddressForm.Uri or AddressForm.ConnectionString or AddressForm.RedisConfiguration => true,
-            AddressForm.HostAndPort => !name.IsSecret && !name.SpeaksOfVersion,
-            AddressForm.Word => (name.SaysHost || IsClusterName(raw))
+            AddressForm.HostAndPort => !name.IsSecret && !name.IsVersionKey,
+            AddressForm.Word => (name.IsHostKey || IsKubernetesServiceName(raw))
                 && !name.IsSecret
                 && !bool.TryParse(raw, out _)
-                && !Redaction.LooksSecret(raw.Trim()),
+                && !Redaction.IsLikelySecret(raw.Trim()),
             _ => false,
         };
     }
@@ -75,20 +75,20 @@ public static class SettingFactory
     /// <summary>
     /// Detects a Kubernetes Service name, such as "zipkin.tracing.svc.cluster.local", which is a host under any key.
     /// </summary>
-    private static bool IsClusterName(string raw) =>
-        HostClassifier.Classify(raw.Trim(), HostContext.Empty).Class == HostClass.KubernetesService;
+    private static bool IsKubernetesServiceName(string raw) =>
+        HostClassifier.Classify(raw.Trim(), HostClassifierOptions.Empty).Class == HostClass.KubernetesService;
 
-    private static ImmutableArray<EndpointAddress> Convert(IReadOnlyList<ParsedEndpoint> endpoints, bool isSecret) =>
+    private static ImmutableArray<EndpointAddress> ToEndpointAddresses(IReadOnlyList<ParsedEndpoint> endpoints, bool isSecret) =>
         [
             .. endpoints
                 .Select(e => new EndpointAddress(e.Host, e.Port, e.Scheme, isSecret ? null : e.Path, e.Database))
                 .Distinct(),
         ];
 
-    private static bool IsPlain(SettingName name, string raw)
+    private static bool IsClearlyNotSecret(SettingKeyTraits name, string raw)
     {
         var text = raw.Trim();
-        if (text.Length > MaxPlainLength || name.IsSecret || name.IsUser || Redaction.LooksSecret(text))
+        if (text.Length > MaxPlainLength || name.IsSecret || name.IsUser || Redaction.IsLikelySecret(text))
         {
             return false;
         }
@@ -98,11 +98,11 @@ public static class SettingFactory
             return false;
         }
 
-        return !text.Split('/', ':', ',', '\\').Any(Redaction.LooksSecret);
+        return !text.Split('/', ':', ',', '\\').Any(Redaction.IsLikelySecret);
     }
 
-    private static string Show(
-        SettingName name,
+    private static string FormatForDisplay(
+        SettingKeyTraits name,
         string raw,
         ImmutableArray<EndpointAddress> endpoints,
         ImmutableArray<string> options,
@@ -122,7 +122,7 @@ public static class SettingFactory
 
         var isShown =
             plain is not null
-            && (plain is { Length: <= 6 } && (bool.TryParse(plain, out _) || plain.All(char.IsDigit)) || name.SaysHost);
+            && (plain is { Length: <= 6 } && (bool.TryParse(plain, out _) || plain.All(char.IsDigit)) || name.IsHostKey);
         return isShown ? plain! : "(not shown)";
     }
 }

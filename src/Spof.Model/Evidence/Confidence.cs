@@ -10,20 +10,20 @@ public enum Confidence
 }
 
 /// <summary>Derives the confidence of an evidence chain from its steps.</summary>
-public static class Confidences
+public static class ConfidenceCalculator
 {
     /// <summary>
     /// Returns very high if all steps are declared, high if some are resolved through references, medium if one is inferred,
     /// and low if several are inferred.
     /// </summary>
-    public static Confidence WeakestHop(IEnumerable<Evidence> chain)
+    public static Confidence GetChainConfidence(IEnumerable<Evidence> chain)
     {
         var inferred = 0;
         var resolved = false;
         foreach (var hop in chain)
         {
-            inferred += hop.How == Certainty.Inferred ? 1 : 0;
-            resolved |= hop.How == Certainty.Resolved;
+            inferred += hop.How == EvidenceCertainty.Inferred ? 1 : 0;
+            resolved |= hop.How == EvidenceCertainty.Resolved;
         }
 
         return inferred switch
@@ -34,5 +34,5 @@ public static class Confidences
         };
     }
 
-    public static Confidence Weakest(Confidence a, Confidence b) => a < b ? a : b;
+    public static Confidence GetLower(Confidence a, Confidence b) => a < b ? a : b;
 }

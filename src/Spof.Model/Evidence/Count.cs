@@ -12,11 +12,11 @@ public sealed record Count(int? Min, int? Max, string? Reason = null)
     /// <summary>True if neither bound is known.</summary>
     public bool IsUnknown => Min is null && Max is null;
 
-    public static Count Exactly(int value) => new(value, value);
+    public static Count FromExact(int value) => new(value, value);
 
-    public static Count Between(int min, int? max, string reason) => new(min, max, reason);
+    public static Count FromRange(int min, int? max, string reason) => new(min, max, reason);
 
-    public static Count Unknown(string reason) => new(null, null, reason);
+    public static Count CreateUnknown(string reason) => new(null, null, reason);
 
     public override string ToString() =>
         (Min, Max) switch

@@ -9,7 +9,7 @@ public enum EvidenceLayer
 }
 
 /// <summary>Specifies how a fact or a link between two facts was established, strongest first.</summary>
-public enum Certainty
+public enum EvidenceCertainty
 {
     /// <summary>The fact is written explicitly in a file.</summary>
     Declared,
@@ -26,4 +26,9 @@ public enum Certainty
 /// <param name="At">File, line and column.</param>
 /// <param name="Text">A short excerpt from that location, with all secrets removed.</param>
 /// <param name="How">The way in which the step was established.</param>
-public sealed record Evidence(EvidenceLayer Layer, SourcePosition At, string Text, Certainty How = Certainty.Declared);
+public sealed record Evidence(
+    EvidenceLayer Layer,
+    SourcePosition At,
+    string Text,
+    EvidenceCertainty How = EvidenceCertainty.Declared
+);

@@ -67,7 +67,7 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     /// The scaling that an autoscaler without a workload in the analyzed environment offers to other repositories.
     /// </summary>
     [JsonIgnore]
-    public SharedName? Scale { get; init; }
+    public SharedName? ProvidedScale { get; init; }
 
     /// <summary>The workload that is declared but does not run; null for any other gap.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -80,12 +80,12 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     public bool IsError => Kind == GapKind.Error;
 
     /// <summary>Creates the gap for a folder whose paths are too long to open. A long folder path is truncated.</summary>
-    public static Gap OfTooLongPaths(string folder)
+    public static Gap CreateForTooLongPaths(string folder)
     {
-        const int Told = 200;
-        var end = folder.Length <= Told ? folder.Length : folder.LastIndexOf('/', Told);
+        const int MaxShownLength = 200;
+        var end = folder.Length <= MaxShownLength ? folder.Length : folder.LastIndexOf('/', MaxShownLength);
         return new Gap(
-            new SourcePosition(end < 0 ? folder[..Told] : folder[..end], 1),
+            new SourcePosition(end < 0 ? folder[..MaxShownLength] : folder[..end], 1),
             "Folder is only partly read: some paths in it are too long.",
             GapKind.Error
         );
@@ -111,23 +111,23 @@ public sealed record StoppedWorkload(string Id, string State)
 /// <param name="What">The name of the unknown value, such as "replicas".</param>
 /// <param name="Reason">The reason why it is unknown, such as "variable 'multi_az' has no default".</param>
 /// <param name="At">The location where the value is expected.</param>
-public sealed record Unknown(string What, string Reason, SourcePosition? At = null)
+public sealed record UnknownFact(string What, string Reason, SourcePosition? At = null)
 {
     /// <summary>The <see cref="What"/> value for whether a dependency is hard or soft.</summary>
-    public const string Strength = "strength";
+    public const string StrengthSubject = "strength";
 
     /// <summary>The <see cref="What"/> value for environment variables that a container imports as a list.</summary>
-    public const string Environment = "environment";
+    public const string EnvironmentSubject = "environment";
 
     /// <summary>The <see cref="What"/> value for whether a workload runs at all.</summary>
-    public const string Running = "running";
+    public const string RunningSubject = "running";
 
     /// <summary>The <see cref="What"/> value for the peak load.</summary>
-    public const string Load = "load";
+    public const string LoadSubject = "load";
 
     /// <summary>The id of the workload or route whose destination is unknown because of this value; otherwise null.</summary>
     [JsonIgnore]
-    public string? LeadsFrom { get; init; }
+    public string? UnresolvedCallerId { get; init; }
 }
 
 /// <summary>An assumption that the analysis makes because no input provides the fact.</summary>

@@ -16,9 +16,9 @@ public static class InternalErrors
     /// <param name="phase">
     /// A phrase that follows "while", such as "reading a Compose project". It must not quote scanned text.
     /// </param>
-    /// <param name="report">Receives the gap if the work throws.</param>
+    /// <param name="reportGap">Receives the gap if the work throws.</param>
     /// <param name="work">The work to run.</param>
-    public static void Isolate(SourcePosition at, string phase, Action<Gap> report, Action work)
+    public static void RunIsolated(SourcePosition at, string phase, Action<Gap> reportGap, Action work)
     {
         try
         {
@@ -26,11 +26,11 @@ public static class InternalErrors
         }
         catch (Exception exception) when (!IsCancellation(exception))
         {
-            report(ToGap(exception, at, phase));
+            reportGap(ToGap(exception, at, phase));
         }
     }
 
-    /// <summary>Creates the gap for a unit whose reader threw. The parameters are those of <see cref="Isolate"/>.</summary>
+    /// <summary>Creates the gap for a unit whose reader threw. The parameters are those of <see cref="RunIsolated"/>.</summary>
     public static Gap ToGap(Exception exception, SourcePosition at, string phase) =>
         new(at, $"Internal error while {phase} ({DescribeCause(exception)}). Please report it.", GapKind.Error)
         {

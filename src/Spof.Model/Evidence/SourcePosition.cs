@@ -12,25 +12,25 @@ public sealed record SourcePosition(string Path, int Line, int Column = 1) : ICo
     /// For a location in a template, the location of the inserted value. Findings show it as separate evidence.
     /// </summary>
     [JsonIgnore]
-    public SourcePosition? ValueAt { get; init; }
+    public SourcePosition? ValuePosition { get; init; }
 
     /// <summary>Returns this position or, if it is inside a packaged Helm chart, the start of the archive.</summary>
-    public SourcePosition OnDisk() =>
+    public SourcePosition GetPositionOnDisk() =>
         Path.IndexOf(".tgz/", StringComparison.Ordinal) is >= 0 and var end ? new(Path[..(end + 4)], 1) : this;
 
     /// <summary>Returns the position on disk relative to the repository root, and resolves leading "../" segments.</summary>
     /// <param name="folder">The scanned folder relative to the root, with a trailing slash; empty for the root itself.</param>
-    public SourcePosition FromRoot(string folder)
+    public SourcePosition ToRepositoryRelative(string folder)
     {
-        var place = OnDisk();
-        var path = place.Path;
+        var position = GetPositionOnDisk();
+        var path = position.Path;
         while (folder.Length > 0 && path.StartsWith("../", StringComparison.Ordinal))
         {
             path = path[3..];
             folder = folder[..(folder.LastIndexOf('/', folder.Length - 2) + 1)];
         }
 
-        return place with
+        return position with
         {
             Path = folder + path,
         };

@@ -9,7 +9,7 @@ namespace Spof.Model;
 /// <param name="Provides">The references to the entity itself and to the APIs that it provides.</param>
 /// <param name="Needs">The references to the APIs that it consumes and the entities that it depends on.</param>
 /// <param name="At">The location of the declaration.</param>
-public sealed record CatalogEntity(
+public sealed record BackstageEntity(
     string Kind,
     string Name,
     string? Owner,

@@ -15,25 +15,25 @@ public sealed record SourceRepository(string Name)
 }
 
 /// <summary>Finds the repository and the owner of a location in a merged system.</summary>
-public sealed class Ownership(SystemModel system)
+public sealed class OwnershipResolver(SystemModel system)
 {
-    private readonly Dictionary<string, SourceRepository> _byName = system
+    private readonly Dictionary<string, SourceRepository> _repositoriesByName = system
         .Repositories.DistinctBy(r => r.Name)
         .ToDictionary(r => r.Name, StringComparer.Ordinal);
 
     /// <summary>Returns the repository and owner of a position; null if it is in none, as after a single-repository scan.</summary>
-    public (string Repository, string? Owner)? At(SourcePosition? place)
+    public (string Repository, string? Owner)? FindByPosition(SourcePosition? position)
     {
-        if (_byName.Count == 0 || place is null)
+        if (_repositoriesByName.Count == 0 || position is null)
         {
             return null;
         }
 
-        for (var end = place.Path.LastIndexOf('/'); end > 0; end = place.Path.LastIndexOf('/', end - 1))
+        for (var end = position.Path.LastIndexOf('/'); end > 0; end = position.Path.LastIndexOf('/', end - 1))
         {
-            if (_byName.TryGetValue(place.Path[..end], out var repository))
+            if (_repositoriesByName.TryGetValue(position.Path[..end], out var repository))
             {
-                return (repository.Name, GetFileOwner(repository, place.Path[(end + 1)..]));
+                return (repository.Name, GetFileOwner(repository, position.Path[(end + 1)..]));
             }
         }
 
@@ -51,6 +51,6 @@ public sealed class Ownership(SystemModel system)
     }
 
     /// <summary>Returns the repository and owner of a component's declaration; null for an external host.</summary>
-    public (string Repository, string? Owner)? OfComponent(Component component) =>
-        component.Repository is null ? null : At(component.Evidence.FirstOrDefault()?.At);
+    public (string Repository, string? Owner)? FindByComponent(Component component) =>
+        component.Repository is null ? null : FindByPosition(component.Evidence.FirstOrDefault()?.At);
 }

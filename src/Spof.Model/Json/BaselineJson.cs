@@ -52,7 +52,7 @@ public static class BaselineJson
             );
         }
 
-        var document = JsonSerializer.Deserialize(text, SpofJson.Options.TypeInfo<BaselineDocument>())!;
+        var document = JsonSerializer.Deserialize(text, SpofJson.IndentedOptions.GetJsonTypeInfo<BaselineDocument>())!;
         return new(
             document.Findings,
             document.EntryPoints,
@@ -67,11 +67,11 @@ public static class BaselineJson
 
 internal sealed record BaselineDocument(
     int BaselineVersion,
-    ImmutableArray<KnownFinding> Findings,
-    ImmutableArray<KnownEntryPoint> EntryPoints,
-    ImmutableArray<KnownTarget> Targets,
-    ImmutableArray<KnownComponent> Components,
-    ImmutableArray<KnownAddress> Unresolved,
+    ImmutableArray<BaselineFinding> Findings,
+    ImmutableArray<BaselineEntryPoint> EntryPoints,
+    ImmutableArray<BaselineTarget> Targets,
+    ImmutableArray<BaselineComponent> Components,
+    ImmutableArray<BaselineAddress> Unresolved,
     ImmutableArray<string> Broken,
     ImmutableArray<string> Unread
 );

@@ -11,18 +11,18 @@ public static class CodeModelJson
     private static readonly JsonSerializerOptions Options = CreateOptions();
 
     /// <summary>Serializes a result to UTF-8 JSON.</summary>
-    /// <typeparam name="T"><see cref="CodeModel"/> or <see cref="ProgramWork"/>.</typeparam>
-    public static byte[] ToBytes<T>(T read) => JsonSerializer.SerializeToUtf8Bytes(read, Options.TypeInfo<T>());
+    /// <typeparam name="T"><see cref="CodeModel"/> or <see cref="ProgramAnalysisResult"/>.</typeparam>
+    public static byte[] ToBytes<T>(T result) => JsonSerializer.SerializeToUtf8Bytes(result, Options.GetJsonTypeInfo<T>());
 
     /// <summary>Deserializes a result.</summary>
     /// <exception cref="JsonException">The stream does not contain the output of <see cref="ToBytes"/>.</exception>
     public static T Read<T>(Stream stream) =>
-        JsonSerializer.Deserialize(stream, Options.TypeInfo<T>()) ?? throw new JsonException("The document is empty.");
+        JsonSerializer.Deserialize(stream, Options.GetJsonTypeInfo<T>()) ?? throw new JsonException("The document is empty.");
 
     private static JsonSerializerOptions CreateOptions()
     {
-        var options = new JsonSerializerOptions(SpofJson.Compact);
-        options.Converters.Insert(0, new PackedEntries());
+        var options = new JsonSerializerOptions(SpofJson.CompactOptions);
+        options.Converters.Insert(0, new PackedEntriesConverter());
         return options;
     }
 }

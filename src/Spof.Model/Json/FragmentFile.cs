@@ -8,39 +8,39 @@ namespace Spof.Model.Json;
 /// <summary>A serialized fragment. Its header is parsed immediately, and its body only on request.</summary>
 public sealed class StoredFragment
 {
-    private readonly Func<ReadOnlyMemory<byte>> _lines;
+    private readonly Func<ReadOnlyMemory<byte>> _getJsonLines;
     private readonly int _headLength;
 
     internal StoredFragment(ReadOnlySpan<byte> head, Func<ReadOnlyMemory<byte>> lines)
     {
-        (_lines, _headLength) = (lines, head.Length);
-        Head = JsonSerializer.Deserialize(head, SpofJson.Compact.TypeInfo<FragmentHead>())
+        (_getJsonLines, _headLength) = (lines, head.Length);
+        Head = JsonSerializer.Deserialize(head, SpofJson.CompactOptions.GetJsonTypeInfo<FragmentHeader>())
             ?? throw new JsonException("The header is empty.");
         if (
-            Head.FragmentVersion != FragmentHead.Layout
+            Head.FragmentVersion != FragmentHeader.CurrentFormatVersion
             || Head.Repository is null
-            || !FragmentHead.IsRepositoryName(Head.Repository)
+            || !FragmentHeader.IsValidRepositoryName(Head.Repository)
         )
         {
             throw new JsonException(
-                Head.FragmentVersion != FragmentHead.Layout
-                    ? $"It has format version {Head.FragmentVersion}; this version of the tool reads {FragmentHead.Layout}."
+                Head.FragmentVersion != FragmentHeader.CurrentFormatVersion
+                    ? $"It has format version {Head.FragmentVersion}; this version of the tool reads {FragmentHeader.CurrentFormatVersion}."
                     : "It has no repository name."
             );
         }
     }
 
-    public FragmentHead Head { get; }
+    public FragmentHeader Head { get; }
 
     /// <summary>The UTF-8 JSON of the header and the body, each followed by a line feed.</summary>
-    public ReadOnlyMemory<byte> Lines => _lines();
+    public ReadOnlyMemory<byte> JsonLines => _getJsonLines();
 
     /// <summary>Deserializes the complete fragment.</summary>
-    /// <exception cref="JsonException">The body was not created by <see cref="FragmentFile.Store"/>.</exception>
-    public Fragment Open() =>
+    /// <exception cref="JsonException">The body was not created by <see cref="FragmentFile.Serialize"/>.</exception>
+    public RepositoryFragment Deserialize() =>
         new(
             Head,
-            JsonSerializer.Deserialize(Lines.Span[_headLength..], SpofJson.Compact.TypeInfo<FragmentBody>())
+            JsonSerializer.Deserialize(JsonLines.Span[_headLength..], SpofJson.CompactOptions.GetJsonTypeInfo<FragmentBody>())
                 ?? throw new JsonException("The body is empty.")
         );
 }
@@ -54,34 +54,34 @@ public static class FragmentFile
     public const string Extension = ".spof.gz";
 
     /// <summary>The maximum uncompressed size in bytes, which is enough for many thousands of repositories.</summary>
-    private const int Largest = 1 << 30;
+    private const int MaxContentBytes = 1 << 30;
 
     /// <summary>The decompression buffer, which is reused for each file that the thread reads.</summary>
     [ThreadStatic]
-    private static ArrayBufferWriter<byte>? _unpacked;
+    private static ArrayBufferWriter<byte>? _decompressionBuffer;
 
     /// <summary>Serializes a fragment, and prefixes the path of each source position with the repository name.</summary>
-    public static StoredFragment Store(Fragment fragment)
+    public static StoredFragment Serialize(RepositoryFragment fragment)
     {
-        var options = new JsonSerializerOptions(SpofJson.Compact)
+        var options = new JsonSerializerOptions(SpofJson.CompactOptions)
         {
-            TypeInfoResolver = SpofJson.Compact.TypeInfoResolver!.WithAddedModifier(PutBelowRepository),
+            TypeInfoResolver = SpofJson.CompactOptions.TypeInfoResolver!.WithAddedModifier(PrefixPathsWithRepository),
         };
-        var head = JsonSerializer.SerializeToUtf8Bytes(fragment.Head, options.TypeInfo<FragmentHead>());
+        var head = JsonSerializer.SerializeToUtf8Bytes(fragment.Head, options.GetJsonTypeInfo<FragmentHeader>());
         byte[] lines =
         [
             .. head,
             (byte)'\n',
-            .. JsonSerializer.SerializeToUtf8Bytes(fragment.Body, options.TypeInfo<FragmentBody>()),
+            .. JsonSerializer.SerializeToUtf8Bytes(fragment.Body, options.GetJsonTypeInfo<FragmentBody>()),
             (byte)'\n',
         ];
         return new(head, () => lines);
 
-        void PutBelowRepository(JsonTypeInfo type)
+        void PrefixPathsWithRepository(JsonTypeInfo type)
         {
             foreach (var path in type.Properties.Where(p => type.Type == typeof(SourcePosition) && p.Name == "path"))
             {
-                path.Get = place => $"{fragment.Head.Repository}/{((SourcePosition)place).Path}";
+                path.Get = position => $"{fragment.Head.Repository}/{((SourcePosition)position).Path}";
             }
         }
     }
@@ -92,7 +92,7 @@ public static class FragmentFile
         using var packed = new GZipStream(stream, CompressionLevel.Optimal, leaveOpen: true);
         foreach (var fragment in fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal))
         {
-            packed.Write(fragment.Lines.Span);
+            packed.Write(fragment.JsonLines.Span);
         }
     }
 
@@ -102,28 +102,28 @@ public static class FragmentFile
     /// <exception cref="InvalidDataException">The file is not a fragment file, is truncated, or is too large.</exception>
     public static List<StoredFragment> Read(Stream stream, double maxRatio = double.PositiveInfinity)
     {
-        var packed = new byte[
-            stream.Length <= Largest ? stream.Length : throw new InvalidDataException("It is larger than 1 GB.")
+        var compressed = new byte[
+            stream.Length <= MaxContentBytes ? stream.Length : throw new InvalidDataException("It is larger than 1 GB.")
         ];
-        stream.ReadExactly(packed);
-        var text = Unpack(packed, maxRatio);
+        stream.ReadExactly(compressed);
+        var text = Decompress(compressed, maxRatio);
         var (fragments, start) = (new List<StoredFragment>(), 0);
         do
         {
-            var head = text[start..].IndexOf((byte)'\n') + 1;
-            var bodyEnd = text[(start + head)..].IndexOf((byte)'\n');
+            var headerLength = text[start..].IndexOf((byte)'\n') + 1;
+            var bodyEnd = text[(start + headerLength)..].IndexOf((byte)'\n');
             if (bodyEnd < 0)
             {
                 throw new InvalidDataException("It is truncated.");
             }
 
-            var length = head + bodyEnd + 1;
+            var length = headerLength + bodyEnd + 1;
 
             // A file's only fragment stays compressed until it is opened. Few are opened when only one repository changed.
             var lines = length == text.Length ? null : text.Slice(start, length).ToArray();
             try
             {
-                fragments.Add(new(text.Slice(start, head), () => lines ?? Unpack(packed, maxRatio).ToArray()));
+                fragments.Add(new(text.Slice(start, headerLength), () => lines ?? Decompress(compressed, maxRatio).ToArray()));
             }
             catch (JsonException problem)
             {
@@ -133,25 +133,25 @@ public static class FragmentFile
             start += length;
         } while (start < text.Length);
 
-        _unpacked = fragments.Count > 1 ? null : _unpacked;
+        _decompressionBuffer = fragments.Count > 1 ? null : _decompressionBuffer;
         return fragments;
     }
 
     /// <summary>Decompresses a file into the thread's buffer. The result is valid only until the next call.</summary>
-    private static ReadOnlySpan<byte> Unpack(byte[] packed, double maxRatio)
+    private static ReadOnlySpan<byte> Decompress(byte[] compressed, double maxRatio)
     {
-        using var stream = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);
-        var text = _unpacked ??= new();
+        using var stream = new GZipStream(new MemoryStream(compressed), CompressionMode.Decompress);
+        var text = _decompressionBuffer ??= new();
         text.ResetWrittenCount();
         while (stream.Read(text.GetSpan(4096)) is > 0 and var count)
         {
-            if (text.WrittenCount + count > maxRatio * packed.Length)
+            if (text.WrittenCount + count > maxRatio * compressed.Length)
             {
                 throw new InvalidDataException($"It unpacks to more than {maxRatio:0} times its size (--limit-factor).");
             }
 
             text.Advance(
-                text.WrittenCount + count <= Largest
+                text.WrittenCount + count <= MaxContentBytes
                     ? count
                     : throw new InvalidDataException("It contains more than 1 GB; merge its parts.")
             );

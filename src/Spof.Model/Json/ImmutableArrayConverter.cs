@@ -8,7 +8,7 @@ namespace Spof.Model.Json;
 internal sealed class ImmutableArrayConverter : JsonConverterFactory
 {
     /// <summary>The number of buffered bytes above which the writer is flushed, to limit memory use for large systems.</summary>
-    private const int MostPending = 64 * 1024;
+    private const int MaxPendingBytes = 64 * 1024;
 
     public override bool CanConvert(Type typeToConvert) =>
         typeToConvert.IsGenericType && typeToConvert.GetGenericTypeDefinition() == typeof(ImmutableArray<>);
@@ -17,19 +17,21 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
     public override JsonConverter CreateConverter(Type typeToConvert, JsonSerializerOptions options) =>
         typeToConvert.GetGenericArguments()[0] switch
         {
-            var item when item == typeof(Mode) => new Converter<Mode>(),
-            var item when item == typeof(FailureClass) => new Converter<FailureClass>(),
-            var item when item == typeof(ImmutableArray<string>) => new Converter<ImmutableArray<string>>(),
+            var item when item == typeof(OperationMode) => new ArrayConverter<OperationMode>(),
+            var item when item == typeof(FailureClass) => new ArrayConverter<FailureClass>(),
+            var item when item == typeof(ImmutableArray<string>) => new ArrayConverter<ImmutableArray<string>>(),
             _ => (JsonConverter)
-                Activator.CreateInstance(typeof(ConverterOfObjects<>).MakeGenericType(typeToConvert.GetGenericArguments()))!,
+                Activator.CreateInstance(
+                    typeof(ReferenceTypeArrayConverter<>).MakeGenericType(typeToConvert.GetGenericArguments())
+                )!,
         };
 
-    private sealed class ConverterOfObjects<T> : Converter<T>
+    private sealed class ReferenceTypeArrayConverter<T> : ArrayConverter<T>
         where T : class;
 
-    private class Converter<T> : JsonConverter<ImmutableArray<T>>
+    private class ArrayConverter<T> : JsonConverter<ImmutableArray<T>>
     {
-        private JsonTypeInfo<T>? _ofItem;
+        private JsonTypeInfo<T>? _itemTypeInfo;
 
         public override bool HandleNull => true;
 
@@ -46,7 +48,7 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
             }
 
             // Call the converter directly. The serializer would first scan for the end of each item, again at every level.
-            var ofItem = (JsonConverter<T>)options.TypeInfo<T>().Converter;
+            var itemConverter = (JsonConverter<T>)options.GetJsonTypeInfo<T>().Converter;
             var items = ImmutableArray.CreateBuilder<T>();
             while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
             {
@@ -55,7 +57,7 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
                     throw new JsonException("An array must not contain null.");
                 }
 
-                items.Add(ofItem.Read(ref reader, typeof(T), options)!);
+                items.Add(itemConverter.Read(ref reader, typeof(T), options)!);
             }
 
             return items.DrainToImmutable();
@@ -66,8 +68,8 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
             writer.WriteStartArray();
             if (!value.IsDefaultOrEmpty)
             {
-                var ofItem = _ofItem ??= options.TypeInfo<T>();
-                var oneLine = options.WriteIndented ? ofItem.Converter as OneLineConverter<T> : null;
+                var itemTypeInfo = _itemTypeInfo ??= options.GetJsonTypeInfo<T>();
+                var oneLine = options.WriteIndented ? itemTypeInfo.Converter as OneLineConverter<T> : null;
                 foreach (var item in value)
                 {
                     if (item is string text)
@@ -76,14 +78,14 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
                     }
                     else if (oneLine is null)
                     {
-                        JsonSerializer.Serialize(writer, item, ofItem);
+                        JsonSerializer.Serialize(writer, item, itemTypeInfo);
                     }
                     else
                     {
                         oneLine.WriteItem(writer, item, options);
                     }
 
-                    if (writer.BytesPending > MostPending)
+                    if (writer.BytesPending > MaxPendingBytes)
                     {
                         writer.Flush();
                     }

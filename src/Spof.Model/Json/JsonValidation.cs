@@ -10,7 +10,7 @@ namespace Spof.Model.Json;
 internal static class JsonValidation
 {
     /// <summary>The number of digits of a fingerprint that reports show.</summary>
-    private const int ShortFingerprint = 8;
+    private const int ShortFingerprintLength = 8;
 
     /// <summary>
     /// Modifies a contract so that a missing member or an inconsistent value throws <see cref="JsonException"/>.
@@ -61,9 +61,9 @@ internal static class JsonValidation
             } => false,
             Dependency dependency => dependency.Needed >= 0,
             DomainShare share => share.Instances >= 0,
-            Gap gap => IsCounter(gap.Files),
-            LoadQuality load => new[] { load.Files, load.Candidates, load.Bound, load.MatchedByName }.All(IsCounter),
-            Finding finding => finding.Fingerprint.Length >= ShortFingerprint && !finding.Properties.Values.Contains(null),
+            Gap gap => IsPlausibleCount(gap.Files),
+            LoadQuality load => new[] { load.Files, load.Candidates, load.Bound, load.MatchedByName }.All(IsPlausibleCount),
+            Finding finding => finding.Fingerprint.Length >= ShortFingerprintLength && !finding.Properties.Values.Contains(null),
             SourceRepository repository => !repository.FileOwners.Values.Contains(null),
             DeploymentTarget target => IsConsistent(target),
             _ => true,
@@ -82,21 +82,23 @@ internal static class JsonValidation
         var isValid =
             AreUnique(targets.Select(target => target.Id))
             && targets.All(IsConsistent)
-            && assessment.Targets.All(answer => IsAnswerTo(answer, targets.First(target => target.Id == answer.TargetId)))
+            && assessment.Targets.All(result =>
+                HasOnlyKnownEntryPoints(result, targets.First(target => target.Id == result.TargetId))
+            )
             && assessment.Findings.All(finding => finding.Class is null || targets.Any(target => target.Id == finding.TargetId));
         return isValid ? assessment : throw new JsonException("An id is missing or occurs twice.");
     }
 
-    private static bool IsAnswerTo(TargetAssessment answer, DeploymentTarget target) =>
+    private static bool HasOnlyKnownEntryPoints(TargetAssessment result, DeploymentTarget target) =>
         target
             .EntryPoints.Select(entryPoint => entryPoint.Id)
             .ToHashSet()
             .IsSupersetOf([
-                .. answer.EntryPoints.Select(cutSets => cutSets.EntryPointId),
-                .. answer.HigherOrders.Select(cutSets => cutSets.EntryPointId),
-                .. answer.Requests.Select(request => request.EntryPointId),
-                .. (answer.Availability?.EntryPoints ?? []).Select(estimate => estimate.EntryPointId),
-                .. answer.Advice.SelectMany(advice => advice.Effect.Gains).Select(gain => gain.EntryPointId),
+                .. result.EntryPoints.Select(cutSets => cutSets.EntryPointId),
+                .. result.HigherOrders.Select(cutSets => cutSets.EntryPointId),
+                .. result.Requests.Select(request => request.EntryPointId),
+                .. (result.Availability?.EntryPoints ?? []).Select(estimate => estimate.EntryPointId),
+                .. result.Advice.SelectMany(advice => advice.Effect.Gains).Select(gain => gain.EntryPointId),
             ]);
 
     private static bool IsConsistent(DeploymentTarget target)
@@ -117,7 +119,7 @@ internal static class JsonValidation
     }
 
     /// <summary>Limits counts that reports add up. No project or folder has a million files or remote calls.</summary>
-    private static bool IsCounter(int value) => value is >= 0 and <= 1_000_000;
+    private static bool IsPlausibleCount(int value) => value is >= 0 and <= 1_000_000;
 
     private static bool AreUnique(IEnumerable<string> ids) => ids.All(new HashSet<string>().Add);
 }

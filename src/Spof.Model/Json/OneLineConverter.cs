@@ -13,12 +13,12 @@ internal sealed class OneLineConverter<T>(JsonSerializerOptions compact) : JsonC
 {
     /// <summary>The thread's reusable buffer and writer. A large system has millions of items.</summary>
     [ThreadStatic]
-    private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Writer)? _line;
+    private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Writer)? _lineBuffer;
 
-    private readonly Lazy<JsonTypeInfo<T>> _plain = new(compact.TypeInfo<T>);
+    private readonly Lazy<JsonTypeInfo<T>> _compactTypeInfo = new(compact.GetJsonTypeInfo<T>);
 
     public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        ((JsonConverter<T>)_plain.Value.Converter).Read(ref reader, typeToConvert, compact);
+        ((JsonConverter<T>)_compactTypeInfo.Value.Converter).Read(ref reader, typeToConvert, compact);
 
     public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
         Write(writer, value, indent: null, options);
@@ -29,22 +29,22 @@ internal sealed class OneLineConverter<T>(JsonSerializerOptions compact) : JsonC
 
     private void Write(Utf8JsonWriter writer, T value, int? indent, JsonSerializerOptions options)
     {
-        var (line, item) = _line ??= Line();
+        var (line, itemWriter) = _lineBuffer ??= CreateLineBuffer();
         line.ResetWrittenCount();
-        if (indent is { } blanks)
+        if (indent is { } indentWidth)
         {
             line.Write("\n"u8);
-            line.GetSpan(blanks)[..blanks].Fill((byte)options.IndentCharacter);
-            line.Advance(blanks);
+            line.GetSpan(indentWidth)[..indentWidth].Fill((byte)options.IndentCharacter);
+            line.Advance(indentWidth);
         }
 
-        item.Reset();
-        JsonSerializer.Serialize(item, value, _plain.Value);
-        item.Flush();
+        itemWriter.Reset();
+        JsonSerializer.Serialize(itemWriter, value, _compactTypeInfo.Value);
+        itemWriter.Flush();
         writer.WriteRawValue(line.WrittenSpan, skipInputValidation: true);
     }
 
-    private (ArrayBufferWriter<byte> Text, Utf8JsonWriter Writer) Line()
+    private (ArrayBufferWriter<byte> Text, Utf8JsonWriter Writer) CreateLineBuffer()
     {
         var text = new ArrayBufferWriter<byte>();
         return (text, new Utf8JsonWriter(text, new JsonWriterOptions { Encoder = compact.Encoder, SkipValidation = true }));

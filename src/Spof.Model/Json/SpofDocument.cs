@@ -21,7 +21,7 @@ internal sealed record SpofDocument
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
-    public ImmutableArray<Remark> Remarks { get; init; } = [];
+    public ImmutableArray<SettingRemark> Remarks { get; init; } = [];
 
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
@@ -60,8 +60,8 @@ internal sealed record CoverageDocument(
     int Values,
     int InputsNotRead,
     double? Share,
-    double Least = Assessment.UsualLeastCoverage,
-    AnswerBasis Basis = default
+    double Least = Assessment.DefaultMinimumCoverage,
+    AssessmentBasis Basis = default
 );
 
 /// <summary>A deployment target and the results of its analysis.</summary>
@@ -90,13 +90,13 @@ internal sealed record TargetDocument
 
     public ImmutableArray<Dependency> Dependencies { get; init; } = [];
 
-    public ImmutableArray<Domain> Domains { get; init; } = [];
+    public ImmutableArray<FailureDomain> Domains { get; init; } = [];
 
     public ImmutableArray<EntryPoint> EntryPoints { get; init; } = [];
 
     public ImmutableArray<UnlinkedEndpoint> Unlinked { get; init; } = [];
 
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 
     /// <summary>Ids of the services and stores that no entry point depends on, because no path to them was found.</summary>
     public ImmutableArray<string> Unreached { get; init; } = [];
@@ -107,7 +107,7 @@ internal sealed record TargetDocument
     public ImmutableArray<EntryPointAssessment>? Assessment { get; init; }
 
     /// <summary>The unresolved calls of each entry point; absent if there are none.</summary>
-    public ImmutableArray<OpenCalls>? OpenCalls { get; init; }
+    public ImmutableArray<UnresolvedCallList>? OpenCalls { get; init; }
 
     /// <summary>Whether the remaining instances can carry the load after a failure; absent if no load is declared.</summary>
     public CapacityAssessment? Capacity { get; init; }
@@ -118,7 +118,7 @@ internal sealed record TargetDocument
     /// <summary>
     /// The blast radius of each failure domain, third party and shared resource; absent if the target was not analyzed.
     /// </summary>
-    public ImmutableArray<JointLoss>? JointLosses { get; init; }
+    public ImmutableArray<CommonCauseFailure>? JointLosses { get; init; }
 
     /// <summary>Recommended changes, the most valuable first; absent if the target was not analyzed.</summary>
     public ImmutableArray<Advice>? Advice { get; init; }
@@ -130,5 +130,5 @@ internal sealed record TargetDocument
     public ImmutableArray<HigherOrderCutSets>? HigherOrders { get; init; }
 
     /// <summary>The parts of the analysis that were skipped, with the reasons; absent if there are none.</summary>
-    public ImmutableArray<LeftOut>? LeftOut { get; init; }
+    public ImmutableArray<SkippedAnalysis>? LeftOut { get; init; }
 }

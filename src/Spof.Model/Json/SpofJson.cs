@@ -15,16 +15,16 @@ public static class SpofJson
     public const string SchemaVersion = "1.0";
 
     /// <summary>The serializer options for single-line output.</summary>
-    internal static readonly JsonSerializerOptions Compact = CreateCompact();
+    internal static readonly JsonSerializerOptions CompactOptions = CreateCompactOptions();
 
-    internal static readonly JsonSerializerOptions Options = CreateIndented(Compact);
+    internal static readonly JsonSerializerOptions IndentedOptions = CreateIndentedOptions(CompactOptions);
 
     private static readonly JsonWriterOptions WriterOptions = new()
     {
-        Encoder = Options.Encoder,
-        Indented = Options.WriteIndented,
-        IndentSize = Options.IndentSize,
-        NewLine = Options.NewLine,
+        Encoder = IndentedOptions.Encoder,
+        Indented = IndentedOptions.WriteIndented,
+        IndentSize = IndentedOptions.IndentSize,
+        NewLine = IndentedOptions.NewLine,
         SkipValidation = true,
     };
 
@@ -36,7 +36,7 @@ public static class SpofJson
         // Use an explicit writer. The serializer's own writer buffers the output of custom converters until the end.
         using (var writer = new Utf8JsonWriter(stream, WriterOptions))
         {
-            JsonSerializer.Serialize(writer, document, Options.TypeInfo<T>());
+            JsonSerializer.Serialize(writer, document, IndentedOptions.GetJsonTypeInfo<T>());
         }
 
         stream.WriteByte((byte)'\n');
@@ -63,7 +63,7 @@ public static class SpofJson
             CheckVersion(Encoding.UTF8.GetString(reader.ValueSpan));
         }
 
-        var document = JsonSerializer.Deserialize(bytes, Options.TypeInfo<SpofDocument>())
+        var document = JsonSerializer.Deserialize(bytes, IndentedOptions.GetJsonTypeInfo<SpofDocument>())
             ?? throw new JsonException("The document is empty.");
         CheckVersion(document.SchemaVersion);
         return JsonValidation.CheckReferences(FromDocument(document));
@@ -79,7 +79,7 @@ public static class SpofJson
         }
     }
 
-    private static JsonSerializerOptions CreateCompact()
+    private static JsonSerializerOptions CreateCompactOptions()
     {
         var compact = new JsonSerializerOptions
         {
@@ -87,20 +87,20 @@ public static class SpofJson
             DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
             IgnoreReadOnlyProperties = true,
             RespectNullableAnnotations = true,
-            Encoder = VisibleJson.Encoder,
+            Encoder = ReadableJsonEncoder.Instance,
             Converters = { new ImmutableArrayConverter(), new FiniteNumberConverter() },
             TypeInfoResolver = SpofJsonTypes.Default.WithAddedModifier(JsonValidation.AddChecks),
         };
-        foreach (var names in SpofJsonTypes.EnumerationNames)
+        foreach (var enumConverter in SpofJsonTypes.EnumConverters)
         {
-            compact.Converters.Add(names);
+            compact.Converters.Add(enumConverter);
         }
 
         compact.MakeReadOnly();
         return compact;
     }
 
-    private static JsonSerializerOptions CreateIndented(JsonSerializerOptions compact)
+    private static JsonSerializerOptions CreateIndentedOptions(JsonSerializerOptions compact)
     {
         return new JsonSerializerOptions(compact)
         {
@@ -121,20 +121,20 @@ public static class SpofJson
                 new OneLineConverter<Failover>(compact),
                 new OneLineConverter<Gap>(compact),
                 new OneLineConverter<InputFile>(compact),
-                new OneLineConverter<JointLoss>(compact),
-                new OneLineConverter<KnownAddress>(compact),
-                new OneLineConverter<KnownComponent>(compact),
-                new OneLineConverter<KnownEntryPoint>(compact),
-                new OneLineConverter<KnownFinding>(compact),
-                new OneLineConverter<KnownTarget>(compact),
-                new OneLineConverter<LateAnswer>(compact),
-                new OneLineConverter<LeftOut>(compact),
+                new OneLineConverter<CommonCauseFailure>(compact),
+                new OneLineConverter<BaselineAddress>(compact),
+                new OneLineConverter<BaselineComponent>(compact),
+                new OneLineConverter<BaselineEntryPoint>(compact),
+                new OneLineConverter<BaselineFinding>(compact),
+                new OneLineConverter<BaselineTarget>(compact),
+                new OneLineConverter<TimeoutInversion>(compact),
+                new OneLineConverter<SkippedAnalysis>(compact),
                 new OneLineConverter<Overload>(compact),
-                new OneLineConverter<Remark>(compact),
+                new OneLineConverter<SettingRemark>(compact),
                 new OneLineConverter<RequiredObject>(compact),
                 new OneLineConverter<SourceRepository>(compact),
                 new OneLineConverter<SurvivorLoad>(compact),
-                new OneLineConverter<Unknown>(compact),
+                new OneLineConverter<UnknownFact>(compact),
             },
         };
     }
@@ -142,11 +142,11 @@ public static class SpofJson
     private static SpofDocument ToDocument(Assessment assessment)
     {
         var system = assessment.System;
-        var answers = assessment.Targets.ToDictionary(t => t.TargetId, StringComparer.Ordinal);
+        var resultsByTarget = assessment.Targets.ToDictionary(t => t.TargetId, StringComparer.Ordinal);
         return new SpofDocument
         {
             SchemaVersion = SchemaVersion,
-            Tool = new ToolDocument("spof", ToolVersion()),
+            Tool = new ToolDocument("spof", GetToolVersion()),
             System = system.Name,
             Environment = system.Environment,
             Repositories = system.Repositories.IsEmpty ? null : system.Repositories,
@@ -157,9 +157,12 @@ public static class SpofJson
             Assumptions = system.Assumptions,
             Projects = system.Projects,
             CodeFindings = system.CodeFindings,
-            Targets = [.. system.Targets.Select(target => ToTargetDocument(target, answers.GetValueOrDefault(target.Id)))],
+            Targets =
+            [
+                .. system.Targets.Select(target => ToTargetDocument(target, resultsByTarget.GetValueOrDefault(target.Id))),
+            ],
             Findings = assessment.Findings,
-            Coverage = CoverageOf(assessment),
+            Coverage = CreateCoverageDocument(assessment),
         };
     }
 
@@ -255,21 +258,21 @@ public static class SpofJson
             LeastCoverage = document.Coverage.Least,
         };
 
-    private static CoverageDocument CoverageOf(Assessment assessment)
+    private static CoverageDocument CreateCoverageDocument(Assessment assessment)
     {
-        var sum = assessment.System.Coverage;
+        var coverage = assessment.System.Coverage;
         return new(
-            sum.EndpointsResolved,
-            sum.Endpoints,
-            sum.ValuesKnown,
-            sum.Values,
-            sum.InputsNotRead,
-            sum.Share,
+            coverage.EndpointsResolved,
+            coverage.Endpoints,
+            coverage.ValuesKnown,
+            coverage.Values,
+            coverage.InputsNotRead,
+            coverage.Share,
             assessment.LeastCoverage,
             assessment.Basis
         );
     }
 
-    private static string ToolVersion() =>
+    private static string GetToolVersion() =>
         typeof(SpofJson).Assembly.GetName().Version is { } version ? version.ToString(3) : "0.0.0";
 }

@@ -9,63 +9,63 @@ namespace Spof.Model.Json;
 [JsonSerializable(typeof(SpofDocument))]
 [JsonSerializable(typeof(BaselineDocument))]
 [JsonSerializable(typeof(CodeModel))]
-[JsonSerializable(typeof(ProgramWork))]
-[JsonSerializable(typeof(FragmentHead))]
+[JsonSerializable(typeof(ProgramAnalysisResult))]
+[JsonSerializable(typeof(FragmentHeader))]
 [JsonSerializable(typeof(FragmentBody))]
 internal sealed partial class SpofJsonTypes : JsonSerializerContext
 {
     /// <summary>The converters that write each enum by name.</summary>
-    public static IReadOnlyList<JsonConverter> EnumerationNames { get; } =
+    public static IReadOnlyList<JsonConverter> EnumConverters { get; } =
     [
-        Names<Access>(),
-        Names<AcceptanceState>(),
-        Names<AddressOrigin>(),
-        Names<AnswerBasis>(),
-        Names<AnswerPart>(),
-        Names<Certainty>(),
-        Names<ComponentKind>(),
-        Names<ComponentUsage>(),
-        Names<Confidence>(),
-        Names<DomainKind>(),
-        Names<EntryKind>(),
-        Names<EntryPointKind>(),
-        Names<EvidenceLayer>(),
-        Names<ExposureKind>(),
-        Names<FailoverKind>(),
-        Names<FailureClass>(),
-        Names<FallbackKind>(),
-        Names<FigureGrade>(),
-        Names<FindingLevel>(),
-        Names<FixKind>(),
-        Names<GapKind>(),
-        Names<GapSubject>(),
-        Names<JointCause>(),
-        Names<LoadSource>(),
-        Names<LoadVerdict>(),
-        Names<Mode>(),
-        Names<NameKind>(),
-        Names<NeedLevel>(),
-        Names<Phase>(),
-        Names<ProjectKind>(),
-        Names<Relocation>(),
-        Names<ReplicationStyle>(),
-        Names<SelfRepair>(),
-        Names<SharedPartKind>(),
-        Names<Strength>(),
-        Names<TargetKind>(),
-        Names<TargetRole>(),
-        Names<UpdateStyle>(),
-        Names<Verdict>(),
-        Names<WeaknessKind>(),
+        CreateEnumConverter<AccessModes>(),
+        CreateEnumConverter<AcceptanceState>(),
+        CreateEnumConverter<AddressOrigin>(),
+        CreateEnumConverter<AssessmentBasis>(),
+        CreateEnumConverter<AnalysisSection>(),
+        CreateEnumConverter<EvidenceCertainty>(),
+        CreateEnumConverter<ComponentKind>(),
+        CreateEnumConverter<ComponentUsage>(),
+        CreateEnumConverter<Confidence>(),
+        CreateEnumConverter<FailureDomainKind>(),
+        CreateEnumConverter<EntryKind>(),
+        CreateEnumConverter<EntryPointKind>(),
+        CreateEnumConverter<EvidenceLayer>(),
+        CreateEnumConverter<ExposureKind>(),
+        CreateEnumConverter<FailoverKind>(),
+        CreateEnumConverter<FailureClass>(),
+        CreateEnumConverter<FallbackKind>(),
+        CreateEnumConverter<FigureGrade>(),
+        CreateEnumConverter<FindingLevel>(),
+        CreateEnumConverter<FixKind>(),
+        CreateEnumConverter<GapKind>(),
+        CreateEnumConverter<GapSubject>(),
+        CreateEnumConverter<CommonFailureCause>(),
+        CreateEnumConverter<LoadSource>(),
+        CreateEnumConverter<LoadOutcome>(),
+        CreateEnumConverter<OperationMode>(),
+        CreateEnumConverter<SharedNameKind>(),
+        CreateEnumConverter<DependencyImpact>(),
+        CreateEnumConverter<UsagePhases>(),
+        CreateEnumConverter<ProjectKind>(),
+        CreateEnumConverter<RelocationPolicy>(),
+        CreateEnumConverter<ReplicationStyle>(),
+        CreateEnumConverter<SelfHealingPolicy>(),
+        CreateEnumConverter<SharedResourceKind>(),
+        CreateEnumConverter<DependencyStrength>(),
+        CreateEnumConverter<TargetKind>(),
+        CreateEnumConverter<TargetRole>(),
+        CreateEnumConverter<UpdateStyle>(),
+        CreateEnumConverter<OutageCertainty>(),
+        CreateEnumConverter<WeaknessKind>(),
     ];
 
-    private static JsonStringEnumConverter<T> Names<T>()
+    private static JsonStringEnumConverter<T> CreateEnumConverter<T>()
         where T : struct, Enum => new(JsonNamingPolicy.CamelCase, allowIntegerValues: false);
 }
 
 internal static class JsonOptionsExtensions
 {
     /// <summary>Returns the strongly typed serialization metadata for a type.</summary>
-    public static JsonTypeInfo<T> TypeInfo<T>(this JsonSerializerOptions options) =>
+    public static JsonTypeInfo<T> GetJsonTypeInfo<T>(this JsonSerializerOptions options) =>
         (JsonTypeInfo<T>)options.GetTypeInfo(typeof(T));
 }

@@ -39,13 +39,13 @@ public sealed record DaprComponent(string Name, string Type, string Technology, 
     /// <summary>True if the component's scopes name this program; false if it is available to all programs.</summary>
     public bool IsScoped { get; init; }
 
-    public bool KeepsActorState { get; init; }
+    public bool IsActorStateStore { get; init; }
 
     /// <summary>For a pub/sub component, true if messages are retained while a subscriber is unavailable.</summary>
-    public bool KeepsMessages { get; init; }
+    public bool IsDurable { get; init; }
 
     /// <summary>True if the sidecar exits when it cannot reach the backing server at startup.</summary>
-    public bool IsNeededAtStart { get; init; }
+    public bool IsRequiredAtStartup { get; init; }
 }
 
 /// <summary>A subscription or input binding whose messages the sidecar posts to the program.</summary>

@@ -11,7 +11,7 @@ public sealed record ManifestModel
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
     /// <summary>The files, variables and parameters that the user specified but no manifest uses.</summary>
-    public ImmutableArray<string> UnusedStatements { get; init; } = [];
+    public ImmutableArray<string> UnusedArguments { get; init; } = [];
 
     /// <summary>The comments and annotations that suppress checks of this tool or of other scanners.</summary>
     public ImmutableArray<Suppression> Suppressions { get; init; } = [];
@@ -61,7 +61,7 @@ public sealed record TargetDeclaration
     public bool IsUnpublished { get; init; }
 
     /// <summary>The classes that its ingress controllers serve, also for the Ingresses of other repositories.</summary>
-    public ImmutableArray<ServedClass> IngressClasses { get; init; } = [];
+    public ImmutableArray<ServedIngressClass> IngressClasses { get; init; } = [];
 
     /// <summary>
     /// The name of the values or overlay that the target is rendered with, such as "prod"; null for the default.
@@ -82,7 +82,7 @@ public sealed record TargetDeclaration
 
     public ImmutableArray<WorkloadDeclaration> Workloads { get; init; } = [];
 
-    public ImmutableArray<NameDeclaration> Names { get; init; } = [];
+    public ImmutableArray<HostNameDeclaration> Names { get; init; } = [];
 
     public ImmutableArray<RouteDeclaration> Routes { get; init; } = [];
 
@@ -90,16 +90,16 @@ public sealed record TargetDeclaration
     public ImmutableArray<CustomDomainDeclaration> CustomDomains { get; init; } = [];
 
     /// <summary>The ports on which proxies respond directly instead of forwarding requests.</summary>
-    public ImmutableArray<OwnAnswerDeclaration> OwnAnswers { get; init; } = [];
+    public ImmutableArray<DirectResponseDeclaration> DirectResponses { get; init; } = [];
 
     public ImmutableArray<ExposureDeclaration> Exposures { get; init; } = [];
 
     public ImmutableArray<DomainDeclaration> Domains { get; init; } = [];
 
     /// <summary>The traffic that network policies allow. It suggests a dependency, but does not prove one.</summary>
-    public ImmutableArray<TrafficDeclaration> Traffic { get; init; } = [];
+    public ImmutableArray<TrafficDeclaration> AllowedTraffic { get; init; } = [];
 
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 }
 
 /// <summary>Specifies whether a workload runs continuously, once, or on a schedule.</summary>
@@ -146,9 +146,9 @@ public sealed record WorkloadDeclaration
     /// <summary>The setting that selects the update strategy, unless it is the default.</summary>
     public Evidence? UpdateAt { get; init; }
 
-    public SelfRepair Repair { get; init; }
+    public SelfHealingPolicy Repair { get; init; }
 
-    public Relocation Relocation { get; init; }
+    public RelocationPolicy Relocation { get; init; }
 
     public ImmutableArray<VolumeDeclaration> Volumes { get; init; } = [];
 
@@ -164,7 +164,7 @@ public sealed record WorkloadDeclaration
     public string? Technology { get; init; }
 
     /// <summary>The configuration objects, secrets and files that the containers use. Images are not included.</summary>
-    public ImmutableArray<SharedPart> Configuration { get; init; } = [];
+    public ImmutableArray<SharedWorkloadResource> Configuration { get; init; } = [];
 
     /// <summary>The objects that the pods require in order to start.</summary>
     public ImmutableArray<RequiredObject> RequiredObjects { get; init; } = [];
@@ -179,13 +179,13 @@ public sealed record WorkloadDeclaration
     public DaprSidecar? Dapr { get; init; }
 
     /// <summary>The configuration checks that the workload does not pass.</summary>
-    public ImmutableArray<ConceptCheck> Checks { get; init; } = [];
+    public ImmutableArray<ConceptCheck> FailedChecks { get; init; } = [];
 
     /// <summary>The ids of the machine groups that the workload can run on; empty if they are not declared.</summary>
-    public ImmutableArray<string> RunsOn { get; init; } = [];
+    public ImmutableArray<string> MachineGroupIds { get; init; } = [];
 
     /// <summary>The ids of the alternative gateways for calls to third parties; empty if none is needed or known.</summary>
-    public ImmutableArray<string> Egress { get; init; } = [];
+    public ImmutableArray<string> EgressGatewayIds { get; init; } = [];
 
     /// <summary>The PodDisruptionBudget that applies when nodes are drained; null if there is none.</summary>
     public DisruptionBudget? DisruptionBudget { get; init; }
@@ -195,7 +195,7 @@ public sealed record WorkloadDeclaration
     /// <summary>The other definitions of the same object in other files.</summary>
     public ImmutableArray<Evidence> Variants { get; init; } = [];
 
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 }
 
 /// <summary>Specifies how the instances of a workload are replaced during an update.</summary>
@@ -214,7 +214,7 @@ public enum UpdateStyle
 }
 
 /// <summary>Specifies what the platform does automatically when an instance exits or is unhealthy.</summary>
-public enum SelfRepair
+public enum SelfHealingPolicy
 {
     Unknown,
 
@@ -229,7 +229,7 @@ public enum SelfRepair
 }
 
 /// <summary>Specifies what the platform does automatically when the host of an instance fails.</summary>
-public enum Relocation
+public enum RelocationPolicy
 {
     Unknown,
 
@@ -258,7 +258,7 @@ public sealed record ContainerDeclaration
 
     public BuildDeclaration? Build { get; init; }
 
-    public bool IsInit { get; init; }
+    public bool IsInitContainer { get; init; }
 
     public ImmutableArray<int> Ports { get; init; } = [];
 
@@ -315,7 +315,7 @@ public enum VolumeKind
 /// <summary>A volume of a declared workload.</summary>
 public sealed record VolumeDeclaration(string Name, VolumeKind Kind, Evidence At)
 {
-    private static readonly string[] NoData = ["backup", "dump", "initdb", "/var/log/", "/etc/"];
+    private static readonly string[] NonDataPathFragments = ["backup", "dump", "initdb", "/var/log/", "/etc/"];
 
     /// <summary>
     /// The path in the containers; empty if they mount only other volumes; null if it is unknown or not unique.
@@ -326,10 +326,10 @@ public sealed record VolumeDeclaration(string Name, VolumeKind Kind, Evidence At
     public bool IsPerInstance { get; init; }
 
     /// <summary>True if the volume outlives an instance and is not mounted at a path for backups, logs or settings.</summary>
-    public bool MayKeepData =>
+    public bool CanHoldPersistentData =>
         Kind is VolumeKind.Claim or VolumeKind.Host
         && MountPath != ""
-        && !Array.Exists(NoData, word => $"{MountPath}/".Contains(word, StringComparison.OrdinalIgnoreCase));
+        && !Array.Exists(NonDataPathFragments, word => $"{MountPath}/".Contains(word, StringComparison.OrdinalIgnoreCase));
 }
 
 /// <summary>Specifies the state that a dependency must reach before a workload starts.</summary>
@@ -371,7 +371,7 @@ public sealed record ReplicationDeclaration
     public int SynchronousStandbys { get; init; }
 
     /// <summary>The declared replication of a broker's queues and topics.</summary>
-    public ImmutableArray<DestinationCopies> Destinations { get; init; } = [];
+    public ImmutableArray<DestinationReplication> Destinations { get; init; } = [];
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
@@ -383,10 +383,10 @@ public sealed record PlacementDeclaration
     public string? Host { get; init; }
 
     /// <summary>The declaration that confines all instances to one unnamed host, such as a single-host volume; or null.</summary>
-    public Evidence? OneHost { get; init; }
+    public Evidence? SingleHostConstraint { get; init; }
 
     /// <summary>The declaration that confines all instances to one unnamed zone; null if there is none.</summary>
-    public Evidence? OneZone { get; init; }
+    public Evidence? SingleZoneConstraint { get; init; }
 
     /// <summary>The zones that the instances are limited to; empty if the manifest specifies none.</summary>
     public ImmutableArray<string> Zones { get; init; } = [];
@@ -397,7 +397,7 @@ public sealed record PlacementDeclaration
     public ImmutableArray<SpreadDeclaration> Spread { get; init; } = [];
 
     /// <summary>The ids of the other workloads that must not share a host with the instances.</summary>
-    public ImmutableArray<string> ApartFrom { get; init; } = [];
+    public ImmutableArray<string> AntiAffinityWorkloadIds { get; init; } = [];
 
     public ImmutableArray<Taint> Tolerations { get; init; } = [];
 
@@ -405,13 +405,13 @@ public sealed record PlacementDeclaration
     public ImmutableArray<ImmutableArray<string>> NodeLabels { get; init; } = [];
 
     /// <summary>The declarations that set <see cref="Host"/>, <see cref="Zones"/> or <see cref="Regions"/>.</summary>
-    public ImmutableArray<LimitDeclaration> LimitedBy { get; init; } = [];
+    public ImmutableArray<PlacementRestriction> Restrictions { get; init; } = [];
 }
 
 /// <summary>A declaration that restricts instances to specific hosts, zones or regions.</summary>
 /// <param name="Kind">The kind of failure domain that the instances are restricted to.</param>
 /// <param name="At">The location of the declaration.</param>
-public sealed record LimitDeclaration(DomainKind Kind, Evidence At);
+public sealed record PlacementRestriction(FailureDomainKind Kind, Evidence At);
 
 /// <summary>A rule that spreads instances over failure domains of one kind.</summary>
 /// <param name="Kind">The kind of failure domain: host or zone.</param>
@@ -419,4 +419,4 @@ public sealed record LimitDeclaration(DomainKind Kind, Evidence At);
 /// <param name="MinDomains">The minimum number of domains; null if it is not declared.</param>
 /// <param name="IsHard">True if the scheduler must obey the rule (DoNotSchedule, required); false for a preference.</param>
 /// <param name="At">The location of the declaration.</param>
-public sealed record SpreadDeclaration(DomainKind Kind, int? MaxSkew, int? MinDomains, bool IsHard, Evidence At);
+public sealed record SpreadDeclaration(FailureDomainKind Kind, int? MaxSkew, int? MinDomains, bool IsHard, Evidence At);

@@ -1,7 +1,7 @@
 namespace Spof.Model;
 
 /// <summary>A declared host name that resolves to workloads.</summary>
-public sealed record NameDeclaration
+public sealed record HostNameDeclaration
 {
     /// <summary>
     /// The logical id of the declaring object, such as <c>k8s:shop/Service/orders</c>. If the name has only one target, this id
@@ -23,10 +23,10 @@ public sealed record NameDeclaration
     public string? Pod { get; init; }
 
     /// <summary>The external host that the name resolves to (ExternalName, manual Endpoints); null if there is none.</summary>
-    public EndpointAddress? External { get; init; }
+    public EndpointAddress? ExternalAddress { get; init; }
 
     /// <summary>The operations available under the name. An operator may point it at read replicas or at the primary.</summary>
-    public Access Serves { get; init; } = Access.Both;
+    public AccessModes ServedAccess { get; init; } = AccessModes.Both;
 
     public ImmutableArray<PortMapping> Ports { get; init; } = [];
 
@@ -53,7 +53,7 @@ public sealed record RouteDeclaration
     /// <summary>
     /// The id of the forwarding workload, such as nginx or an ingress controller; null if the platform forwards.
     /// </summary>
-    public string? ViaWorkloadId { get; init; }
+    public string? ProxyWorkloadId { get; init; }
 
     /// <summary>For an Ingress, its class, or empty if it specifies none; null for all other routes.</summary>
     public string? IngressClass { get; init; }
@@ -66,10 +66,10 @@ public sealed record RouteDeclaration
     public string? Path { get; init; }
 
     /// <summary>The replacement for the fixed prefix of <see cref="Path"/>: "/" if it is stripped; null if it is kept.</summary>
-    public string? SentPath
+    public string? RewrittenPathPrefix
     {
         get;
-        init => field = value is null ? null : Redaction.Path(value);
+        init => field = value is null ? null : Redaction.RedactPath(value);
     }
 
     /// <summary>The backends. One available backend is enough, unless <see cref="IsSplit"/> is true.</summary>
@@ -84,10 +84,10 @@ public sealed record RouteDeclaration
     public Weakness? Weakness { get; init; }
 
     /// <summary>The timeout and retries with which the proxy calls its backends; null if they are unknown.</summary>
-    public Resilience? Client { get; init; }
+    public Resilience? BackendResilience { get; init; }
 
     /// <summary>The id of the host name whose traffic a service mesh sends along this route; null for other routes.</summary>
-    public string? Intercepts { get; init; }
+    public string? InterceptedNameId { get; init; }
 
     /// <summary>True when the route itself is public (an Ingress, a Gateway route with a public listener).</summary>
     public bool IsPublic { get; init; }
@@ -114,7 +114,7 @@ public sealed record CustomDomainDeclaration(string Host, SourcePosition At);
 /// <summary>A port on which a proxy responds directly to some requests, with static files or a fixed response.</summary>
 /// <param name="WorkloadId">The id of the workload that runs the proxy.</param>
 /// <param name="Port">The container port.</param>
-public sealed record OwnAnswerDeclaration(string WorkloadId, int Port);
+public sealed record DirectResponseDeclaration(string WorkloadId, int Port);
 
 /// <summary>Specifies the mechanism that exposes a workload to external callers.</summary>
 public enum ExposureKind
@@ -139,7 +139,7 @@ public sealed record ExposureDeclaration(string Id, ExposureKind Kind, string Ta
 /// <param name="Kind">The kind of failure domain.</param>
 /// <param name="ParentId">The id of the enclosing domain; null if none is declared.</param>
 /// <param name="At">The location of the declaration.</param>
-public sealed record DomainDeclaration(string Id, DomainKind Kind, string? ParentId, Evidence At);
+public sealed record DomainDeclaration(string Id, FailureDomainKind Kind, string? ParentId, Evidence At);
 
 /// <summary>Traffic between two workloads that a network policy allows.</summary>
 /// <param name="FromWorkloadId">The id of the workload that may call.</param>
@@ -151,4 +151,4 @@ public sealed record TrafficDeclaration(string FromWorkloadId, string ToWorkload
 /// <param name="Name">The name of the class. The default class has a second entry with an empty name.</param>
 /// <param name="WorkloadId">The id of the ingress controller's workload.</param>
 /// <param name="At">The location of the declaration.</param>
-public sealed record ServedClass(string Name, string WorkloadId, Evidence At);
+public sealed record ServedIngressClass(string Name, string WorkloadId, Evidence At);

@@ -4,10 +4,10 @@ namespace Spof.Model;
 public sealed record ScalingDeclaration
 {
     /// <summary>The target as a share of the CPU request, such as 0.6; null if the target is absolute or unknown.</summary>
-    public decimal? Utilisation { get; init; }
+    public decimal? TargetUtilization { get; init; }
 
     /// <summary>The target in cores per instance; null if the target is relative or unknown.</summary>
-    public decimal? Cores { get; init; }
+    public decimal? TargetCores { get; init; }
 
     /// <summary>The name of the container that is measured; null if all containers are measured together.</summary>
     public string? Container { get; init; }

@@ -6,10 +6,11 @@ namespace Spof.Model;
 /// <param name="FirstLine">The first line of the resource in that file.</param>
 /// <param name="LastLine">The last line of the resource, inclusive.</param>
 /// <param name="Stated">The owner, reason and expiry date of the accepted risk; null for another scanner's check.</param>
-public sealed record Suppression(string Check, SourcePosition At, int FirstLine, int LastLine, StatedAcceptance? Stated)
+public sealed record Suppression(string Check, SourcePosition At, int FirstLine, int LastLine, DeclaredAcceptance? Stated)
 {
     /// <summary>Returns whether a position is inside the resource that the suppression applies to.</summary>
-    public bool Covers(SourcePosition place) => place.Path == At.Path && place.Line >= FirstLine && place.Line <= LastLine;
+    public bool AppliesTo(SourcePosition position) =>
+        position.Path == At.Path && position.Line >= FirstLine && position.Line <= LastLine;
 }
 
 /// <summary>A check that is suppressed for another scanner.</summary>

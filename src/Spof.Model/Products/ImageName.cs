@@ -7,20 +7,20 @@ internal static class ImageName
     /// Returns the repository without registry, tag and digest, such as <c>acme/shop/orders</c> for
     /// <c>reg.acme.io:5000/acme/shop/orders:1.2@sha256:…</c>.
     /// </summary>
-    public static string Repository(string image)
+    public static string GetRepository(string image)
     {
-        var at = image.IndexOf('@', StringComparison.Ordinal);
-        var name = at < 0 ? image : image[..at];
+        var digestStart = image.IndexOf('@', StringComparison.Ordinal);
+        var name = digestStart < 0 ? image : image[..digestStart];
         var slash = name.LastIndexOf('/');
         var tag = name.IndexOf(':', slash + 1);
         name = tag < 0 ? name : name[..tag];
-        var first = name.IndexOf('/', StringComparison.Ordinal);
-        var registry = first < 0 ? "" : name[..first];
+        var firstSlash = name.IndexOf('/', StringComparison.Ordinal);
+        var registry = firstSlash < 0 ? "" : name[..firstSlash];
         return
             registry.Contains('.', StringComparison.Ordinal)
             || registry.Contains(':', StringComparison.Ordinal)
             || registry == "localhost"
-            ? name[(first + 1)..]
+            ? name[(firstSlash + 1)..]
             : name;
     }
 
@@ -28,9 +28,9 @@ internal static class ImageName
     /// Returns the last segment of the repository, such as <c>orders</c>. If that segment is generic, returns the whole
     /// repository, such as <c>mssql/server</c>.
     /// </summary>
-    public static string Last(string image)
+    public static string GetDistinctiveName(string image)
     {
-        var repository = Repository(image);
+        var repository = GetRepository(image);
         var last = repository[(repository.LastIndexOf('/') + 1)..];
         return last is "server" or "controller" or "all-in-one" ? repository : last;
     }
@@ -39,7 +39,7 @@ internal static class ImageName
     /// Returns the last segment of the repository even if the reference has unresolved variables, such as <c>cart</c> for
     /// <c>${REPO}/cart:${TAG:-latest}</c>.
     /// </summary>
-    public static string Short(string image)
+    public static string GetShortName(string image)
     {
         var name = image[(image.LastIndexOf('/') + 1)..];
         var depth = 0;

@@ -118,7 +118,7 @@ internal static class ProductImages
         ("vault", ComponentKind.SecretStore, "Vault"),
     ];
 
-    private static readonly SearchValues<string> AnyProduct = SearchValues.Create(
+    private static readonly SearchValues<string> ProductNameSearchValues = SearchValues.Create(
         Array.ConvertAll(Products, p => p.Name),
         StringComparison.Ordinal
     );
@@ -126,7 +126,7 @@ internal static class ProductImages
     /// <summary>
     /// Words that denote an edition of the same product, as in <c>redis-cluster</c> or <c>postgres-16-alpine</c>.
     /// </summary>
-    private static readonly HashSet<string> Editions = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> EditionWords = new(StringComparer.OrdinalIgnoreCase)
     {
         "server",
         "node",
@@ -184,7 +184,7 @@ internal static class ProductImages
     };
 
     /// <summary>Additional edition words that apply only to proxies.</summary>
-    private static readonly HashSet<string> ProxyEditions = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> ProxyEditionWords = new(StringComparer.OrdinalIgnoreCase)
     {
         "ingress",
         "controller",
@@ -198,7 +198,7 @@ internal static class ProductImages
     };
 
     /// <summary>Additional edition words for the components of log, trace and metrics servers.</summary>
-    private static readonly HashSet<string> TelemetryEditions = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> TelemetryEditionWords = new(StringComparer.OrdinalIgnoreCase)
     {
         "agent",
         "collector",
@@ -220,7 +220,7 @@ internal static class ProductImages
     /// <summary>
     /// Maps suffixes that identify an operations tool for a store, as in <c>redis-exporter</c>, to a technology.
     /// </summary>
-    private static readonly Dictionary<string, string> Tools = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly Dictionary<string, string> ToolTechnologiesBySuffix = new(StringComparer.OrdinalIgnoreCase)
     {
         ["exporter"] = MetricsExporter,
         ["commander"] = AdminInterface,
@@ -230,7 +230,7 @@ internal static class ProductImages
     };
 
     /// <summary>Prefixes that identify a utility for a product, as in <c>backup-postgres</c> or <c>wait-for-mysql</c>.</summary>
-    private static readonly HashSet<string> Tasks = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> UtilityPrefixWords = new(StringComparer.OrdinalIgnoreCase)
     {
         "backup",
         "restore",
@@ -248,7 +248,7 @@ internal static class ProductImages
     };
 
     /// <summary>The registry accounts that publish official product images.</summary>
-    private static readonly HashSet<string> Publishers = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> OfficialPublishers = new(StringComparer.OrdinalIgnoreCase)
     {
         "library",
         "bitnami",
@@ -273,23 +273,26 @@ internal static class ProductImages
     /// Returns the kind and technology of the product in an image; null if it is not a known product. The last word that is not
     /// an edition decides: <c>shop-redis</c> is Redis, but <c>redis-gateway</c> is not.
     /// </summary>
-    public static (ComponentKind Kind, string Technology)? ProductFromImage(string image)
+    public static (ComponentKind Kind, string Technology)? FindProductByImage(string image)
     {
-        var name = ImageName.Last(image).Replace('_', '-');
+        var name = ImageName.GetDistinctiveName(image).Replace('_', '-');
         var lower = name.ToLowerInvariant();
-        foreach (var (product, kind, technology) in lower.AsSpan().ContainsAny(AnyProduct) ? Products : [])
+        foreach (var (product, kind, technology) in lower.AsSpan().ContainsAny(ProductNameSearchValues) ? Products : [])
         {
-            if (!lower.Contains(product, StringComparison.Ordinal) || WordsAround(name, product) is not var (before, after))
+            if (
+                !lower.Contains(product, StringComparison.Ordinal)
+                || FindWordsAroundProduct(name, product) is not var (before, after)
+            )
             {
                 continue;
             }
 
-            if (after is [.., var last] && kind.IsStore() && Tools.TryGetValue(last, out var tool))
+            if (after is [.., var last] && kind.IsStore() && ToolTechnologiesBySuffix.TryGetValue(last, out var tool))
             {
                 return (ComponentKind.Workload, tool);
             }
 
-            if (!before.Any(Tasks.Contains) && after.All(w => IsEdition(w, kind)))
+            if (!before.Any(UtilityPrefixWords.Contains) && after.All(w => IsEditionWord(w, kind)))
             {
                 return (kind, technology);
             }
@@ -299,51 +302,53 @@ internal static class ProductImages
     }
 
     /// <summary>Returns the kind and technology of the product with exactly this name, such as <c>mongodb</c>; or null.</summary>
-    public static (ComponentKind Kind, string Technology)? ProductFromName(string name)
+    public static (ComponentKind Kind, string Technology)? FindProductByName(string name)
     {
         var (product, kind, technology) = Array.Find(Products, p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
         return product is null ? null : (kind, technology);
     }
 
     /// <summary>Returns whether an image is an official product image, and therefore not one of the user's programs.</summary>
-    public static bool IsPublished(string image)
+    public static bool IsOfficialImage(string image)
     {
-        var repository = ImageName.Repository(image);
+        var repository = ImageName.GetRepository(image);
         var slash = repository.IndexOf('/', StringComparison.Ordinal);
         return slash < 0
-            ? ProductFromName(repository) is not null
-            : Publishers.Contains(repository[..slash]) && ProductFromImage(image) is not null;
+            ? FindProductByName(repository) is not null
+            : OfficialPublishers.Contains(repository[..slash]) && FindProductByImage(image) is not null;
     }
 
-    private static bool IsEdition(string word, ComponentKind kind) =>
-        Editions.Contains(word)
+    private static bool IsEditionWord(string word, ComponentKind kind) =>
+        EditionWords.Contains(word)
         || char.IsAsciiDigit(word[0])
-        || ProductFromName(word) is not null
+        || FindProductByName(word) is not null
         || kind switch
         {
-            ComponentKind.Gateway or ComponentKind.LoadBalancer => ProxyEditions.Contains(word),
-            ComponentKind.Workload => TelemetryEditions.Contains(word),
+            ComponentKind.Gateway or ComponentKind.LoadBalancer => ProxyEditionWords.Contains(word),
+            ComponentKind.Workload => TelemetryEditionWords.Contains(word),
             _ => false,
         };
 
     /// <summary>Returns the words before and after a product name; null if the name does not contain it as whole words.</summary>
-    private static (string[] Before, string[] After)? WordsAround(string name, string product)
+    private static (string[] Before, string[] After)? FindWordsAroundProduct(string name, string product)
     {
         for (
-            var at = name.IndexOf(product, StringComparison.OrdinalIgnoreCase);
-            at >= 0;
-            at = name.IndexOf(product, at + 1, StringComparison.OrdinalIgnoreCase)
+            var index = name.IndexOf(product, StringComparison.OrdinalIgnoreCase);
+            index >= 0;
+            index = name.IndexOf(product, index + 1, StringComparison.OrdinalIgnoreCase)
         )
         {
-            var end = at + product.Length;
-            if ((at == 0 || !char.IsLetterOrDigit(name[at - 1])) && (end == name.Length || !char.IsLetterOrDigit(name[end])))
+            var end = index + product.Length;
+            if (
+                (index == 0 || !char.IsLetterOrDigit(name[index - 1])) && (end == name.Length || !char.IsLetterOrDigit(name[end]))
+            )
             {
-                return (Words(name[..at]), Words(name[end..]));
+                return (SplitIntoWords(name[..index]), SplitIntoWords(name[end..]));
             }
         }
 
         return null;
 
-        static string[] Words(string text) => text.Split(['-', '.', '/'], StringSplitOptions.RemoveEmptyEntries);
+        static string[] SplitIntoWords(string text) => text.Split(['-', '.', '/'], StringSplitOptions.RemoveEmptyEntries);
     }
 }

@@ -6,7 +6,7 @@ public sealed record OrganizationSettings
     public static OrganizationSettings Default { get; } = new();
 
     /// <summary>The name of the system; null for the default name.</summary>
-    public string? System { get; init; }
+    public string? SystemName { get; init; }
 
     public ImmutableArray<NamespaceRule> Namespaces { get; init; } = [];
 
@@ -14,15 +14,21 @@ public sealed record OrganizationSettings
 }
 
 /// <summary>Assigns a default Kubernetes namespace to repositories.</summary>
-/// <param name="Match">The name or pattern of the repositories.</param>
+/// <param name="RepositoryPattern">The name or pattern of the repositories.</param>
 /// <param name="Namespace">The namespace for manifests that do not specify one.</param>
 /// <param name="At">The location of the rule.</param>
-public sealed record NamespaceRule(string Match, string Namespace, SourcePosition At);
+public sealed record NamespaceRule(string RepositoryPattern, string Namespace, SourcePosition At);
 
 /// <summary>Selects the provider of a name that no repository provides, or that several provide.</summary>
-/// <param name="Need">The needed name, or a pattern.</param>
-/// <param name="In">The name or pattern of the repositories that need it; null for all.</param>
+/// <param name="NeededNamePattern">The needed name, or a pattern.</param>
+/// <param name="ConsumerPattern">The name or pattern of the repositories that need it; null for all.</param>
 /// <param name="Provider">The name of the providing repository.</param>
-/// <param name="Name">The name in the providing repository; null if it is the same, or the only one of its kind.</param>
+/// <param name="ProvidedName">The name in the providing repository; null if it is the same, or the only one of its kind.</param>
 /// <param name="At">The location of the rule.</param>
-public sealed record JoinRule(string Need, string? In, string Provider, string? Name, SourcePosition At);
+public sealed record JoinRule(
+    string NeededNamePattern,
+    string? ConsumerPattern,
+    string Provider,
+    string? ProvidedName,
+    SourcePosition At
+);

@@ -9,7 +9,7 @@ public sealed record SpofSettings
     public string? Hash { get; init; }
 
     /// <summary>The name of the system in reports.</summary>
-    public string? System { get; init; }
+    public string? SystemName { get; init; }
 
     /// <summary>The owner of the repository in a merged system; null to use Backstage and CODEOWNERS.</summary>
     public string? Owner { get; init; }
@@ -27,26 +27,26 @@ public sealed record SpofSettings
     public ImmutableArray<RuleSetting> Rules { get; init; } = [];
 
     /// <summary>The minimum severity that fails the gate; null if the file does not specify it.</summary>
-    public FindingLevel? FailOn { get; init; }
+    public FindingLevel? FailOnSeverity { get; init; }
 
     /// <summary>The minimum coverage for a conclusive result, in percent.</summary>
-    public double LeastCoverage { get; init; } = Assessment.UsualLeastCoverage;
+    public double MinimumCoverage { get; init; } = Assessment.DefaultMinimumCoverage;
 
     /// <summary>True if the scan fails when the estimated availability of an entry point misses its target.</summary>
-    public bool BudgetGate { get; init; }
+    public bool IsAvailabilityGateEnabled { get; init; }
 
     /// <summary>The path of the baseline file, relative to the scanned folder; null if there is none.</summary>
-    public string? Baseline { get; init; }
+    public string? BaselinePath { get; init; }
 
     /// <summary>True to omit the findings that are in the baseline from reports.</summary>
-    public bool NewOnly { get; init; }
+    public bool ShouldReportOnlyNewFindings { get; init; }
 
-    public StatedDeployments Deployments { get; init; } = new();
+    public DeploymentSettings Deployments { get; init; } = new();
 
     /// <summary>The glob patterns of the manifests to read; empty for all.</summary>
-    public ImmutableArray<string> Include { get; init; } = [];
+    public ImmutableArray<string> IncludePatterns { get; init; } = [];
 
-    public ImmutableArray<string> Exclude { get; init; } = [];
+    public ImmutableArray<string> ExcludePatterns { get; init; } = [];
 }
 
 /// <summary>An entry point that is configured in <c>spof.yml</c>.</summary>
@@ -94,15 +94,15 @@ public enum FallbackKind
 public sealed record NodeSetting
 {
     /// <summary>The id, alias, name, unique id suffix or '*' pattern that selects the nodes.</summary>
-    public required string Match { get; init; }
+    public required string NodePattern { get; init; }
 
     public int? Replicas { get; init; }
 
     public FailoverKind? Failover { get; init; }
 
     /// <summary>The names of the failure domains that the instances are spread over, by kind.</summary>
-    public ImmutableSortedDictionary<DomainKind, ImmutableArray<string>> Domains { get; init; } =
-        ImmutableSortedDictionary<DomainKind, ImmutableArray<string>>.Empty;
+    public ImmutableSortedDictionary<FailureDomainKind, ImmutableArray<string>> Domains { get; init; } =
+        ImmutableSortedDictionary<FailureDomainKind, ImmutableArray<string>>.Empty;
 
     /// <summary>The load and capacity of the node; null if they are not configured.</summary>
     public Capacity? Capacity { get; init; }
@@ -125,7 +125,7 @@ public sealed record NodeSetting
     public TimeSpan? RepairTime { get; init; }
 
     /// <summary>True if the node is excluded from the system.</summary>
-    public bool Ignore { get; init; }
+    public bool IsIgnored { get; init; }
 
     public required SourcePosition At { get; init; }
 }
@@ -136,7 +136,7 @@ public sealed record NodeSetting
 /// <param name="Strength">Hard or soft; null to remove the dependency.</param>
 /// <param name="Reason">The justification; null if none is specified.</param>
 /// <param name="At">The location of the setting.</param>
-public sealed record LinkSetting(string From, string To, Strength? Strength, string? Reason, SourcePosition At);
+public sealed record LinkSetting(string From, string To, DependencyStrength? Strength, string? Reason, SourcePosition At);
 
 /// <summary>The configured severity of one rule or a family of rules.</summary>
 /// <param name="Pattern">A rule id, or a prefix of rule ids followed by '*'.</param>
@@ -144,7 +144,7 @@ public sealed record LinkSetting(string From, string To, Strength? Strength, str
 public sealed record RuleSetting(string Pattern, FindingLevel Level)
 {
     /// <summary>Returns whether the pattern matches a rule id, ignoring case.</summary>
-    public bool Covers(string ruleId) =>
+    public bool AppliesTo(string ruleId) =>
         Pattern.EndsWith('*')
             ? ruleId.StartsWith(Pattern[..^1], StringComparison.OrdinalIgnoreCase)
             : ruleId.Equals(Pattern, StringComparison.OrdinalIgnoreCase);

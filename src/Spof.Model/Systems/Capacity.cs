@@ -38,10 +38,10 @@ public sealed record Capacity
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Returns the total load on the given number of instances before any failure.</summary>
-    public decimal LoadOf(int instances) => Source == LoadSource.Declared ? Load : Load * instances;
+    public decimal GetTotalLoad(int instances) => Source == LoadSource.Declared ? Load : Load * instances;
 
     /// <summary>Returns the instances that a load requires: ⌈load ÷ (guaranteed capacity × maximum utilization)⌉.</summary>
-    public int NeededFor(decimal load) => (int)Math.Min(Math.Ceiling(load / (Assured * MaxUtilisation)), int.MaxValue);
+    public int GetRequiredInstances(decimal load) => (int)Math.Min(Math.Ceiling(load / (Assured * MaxUtilisation)), int.MaxValue);
 }
 
 /// <summary>The resource requests and limits of an instance. Each value is null if it is not declared.</summary>

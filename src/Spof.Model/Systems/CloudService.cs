@@ -18,7 +18,7 @@ public sealed record CloudService(string Type)
 
     /// <summary>True for virtual machines whose software is not declared in any scanned file.</summary>
     [JsonIgnore]
-    public bool IsMachine { get; init; }
+    public bool IsVirtualMachine { get; init; }
 
     /// <summary>
     /// A host name pattern of this service, used to look up its published availability; null if the catalog has none.
@@ -27,7 +27,7 @@ public sealed record CloudService(string Type)
 
     /// <summary>The service name in <c>azure.yaml</c>, taken from the resource's tag; null without such a tag.</summary>
     [JsonIgnore]
-    public string? AzdService { get; init; }
+    public string? AzdServiceName { get; init; }
 
     /// <summary>For a Kubernetes cluster, its declared node pools.</summary>
     [JsonIgnore]
@@ -54,7 +54,7 @@ public sealed record Taint(string? Key, string? Value, string? Effect);
 public sealed record ConceptCheck(string Concept, string RuleId, string Problem, Evidence At)
 {
     /// <summary>The rule for Kubernetes and Compose workloads. It runs only if the user configures its severity.</summary>
-    public const string WorkloadRule = "SPOF6010";
+    public const string WorkloadRuleId = "SPOF6010";
 
     /// <summary>The recommended fix; null if the service's own fix for instances or zones applies.</summary>
     public string? Fix { get; init; }

@@ -142,16 +142,16 @@ public sealed record Component
     public Remedy? InstanceFix { get; init; }
 
     /// <summary>The platform's response to an instance that exits or hangs.</summary>
-    public SelfRepair Repair { get; init; }
+    public SelfHealingPolicy Repair { get; init; }
 
     /// <summary>The platform's response to the failure of an instance's host.</summary>
-    public Relocation Relocation { get; init; }
+    public RelocationPolicy Relocation { get; init; }
 
     /// <summary>Whether its instances have a persistent volume; null if the manifest does not show it.</summary>
     public bool? HasLastingVolume { get; init; }
 
     /// <summary>The images, configuration and secrets that all instances share.</summary>
-    public ImmutableArray<SharedPart> SharedParts { get; init; } = [];
+    public ImmutableArray<SharedWorkloadResource> SharedParts { get; init; } = [];
 
     /// <summary>The objects that the instances require in order to start; null if there are none.</summary>
     public ImmutableArray<RequiredObject>? RequiredObjects { get; init; }
@@ -196,7 +196,7 @@ public sealed record Component
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
     /// <summary>The facts about the component that could not be determined.</summary>
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 }
 
 /// <summary>In-process state, keys or a timer that must be moved out of the process before a second instance can run.</summary>
@@ -207,7 +207,7 @@ public sealed record Component
 public sealed record ScaleOutBlocker(string Name, bool IsTimer = false);
 
 /// <summary>Specifies the kind of a failure domain.</summary>
-public enum DomainKind
+public enum FailureDomainKind
 {
     Host,
     Zone,
@@ -221,12 +221,18 @@ public enum DomainKind
 /// <param name="Name">The display name.</param>
 /// <param name="ParentId">The id of the enclosing domain; null if it is unknown.</param>
 /// <param name="Evidence">The locations that name the domain.</param>
-public sealed record Domain(string Id, DomainKind Kind, string Name, string? ParentId, ImmutableArray<Evidence> Evidence);
+public sealed record FailureDomain(
+    string Id,
+    FailureDomainKind Kind,
+    string Name,
+    string? ParentId,
+    ImmutableArray<Evidence> Evidence
+);
 
 /// <summary>How the instances of a component are distributed over the failure domains of one kind.</summary>
 public sealed record Placement
 {
-    public required DomainKind Kind { get; init; }
+    public required FailureDomainKind Kind { get; init; }
 
     /// <summary>The named domains with the number of instances in each; empty if no domain is named.</summary>
     public ImmutableArray<DomainShare> Shares { get; init; } = [];
@@ -235,7 +241,7 @@ public sealed record Placement
     /// The number of instances that share one unnamed domain, used when <see cref="Shares"/> is empty. The minimum follows from
     /// the pigeonhole principle, and the maximum from placement constraints. Without constraints, the range is 1 to n.
     /// </summary>
-    public Count Together { get; init; } = Count.Unknown("placement is not constrained");
+    public Count Together { get; init; } = Count.CreateUnknown("placement is not constrained");
 
     /// <summary>
     /// True if the placement describes the member workloads of a name or cluster, which is down when that many fail together.

@@ -3,7 +3,7 @@ namespace Spof.Model;
 /// <summary>Recognizes environment names, such as "prod" or "staging", in file and folder names.</summary>
 public static class EnvironmentNames
 {
-    private static readonly string[][] Names =
+    private static readonly string[][] SynonymsByRank =
     [
         ["production", "prod", "prd", "live"],
         ["staging", "stage", "stg", "preprod", "nonprod"],
@@ -12,40 +12,43 @@ public static class EnvironmentNames
     ];
 
     /// <summary>Returns the distance from production, which is 0 for production and equal for synonyms; -1 if unknown.</summary>
-    public static int RankOf(string name) => Array.FindIndex(Names, n => n.Contains(name, StringComparer.OrdinalIgnoreCase));
+    public static int GetRank(string name) =>
+        Array.FindIndex(SynonymsByRank, n => n.Contains(name, StringComparer.OrdinalIgnoreCase));
 
     /// <summary>
     /// Returns the last word of a name or path that is a known or the requested environment; null if there is none.
     /// </summary>
-    public static string? NameIn(string text, string asked)
+    public static string? FindEnvironmentName(string text, string requestedEnvironment)
     {
-        if (text.Equals(asked, StringComparison.OrdinalIgnoreCase))
+        if (text.Equals(requestedEnvironment, StringComparison.OrdinalIgnoreCase))
         {
             return text;
         }
 
-        if (asked.AsSpan().ContainsAny(".-_") && StandsIn(text, asked))
+        if (requestedEnvironment.AsSpan().ContainsAny(".-_") && ContainsWholeWords(text, requestedEnvironment))
         {
-            return asked;
+            return requestedEnvironment;
         }
 
         return text.Replace("pre-prod", "preprod", StringComparison.Ordinal)
             .Replace("non-prod", "nonprod", StringComparison.Ordinal)
             .Split('/', '.', '-', '_')
-            .Select(word => AreSame(word, asked) ? word : word.TrimEnd([.. "0123456789"]))
-            .LastOrDefault(word => RankOf(word) >= 0 || AreSame(word, asked));
+            .Select(word => AreEquivalent(word, requestedEnvironment) ? word : word.TrimEnd([.. "0123456789"]))
+            .LastOrDefault(word => GetRank(word) >= 0 || AreEquivalent(word, requestedEnvironment));
     }
 
     /// <summary>Returns whether the text contains the name as whole words.</summary>
-    public static bool StandsIn(string text, string name) =>
-        Words(text).Contains(Words(name), StringComparison.OrdinalIgnoreCase);
+    public static bool ContainsWholeWords(string text, string name) =>
+        NormalizeWordSeparators(text).Contains(NormalizeWordSeparators(name), StringComparison.OrdinalIgnoreCase);
 
-    private static string Words(string text) => $"/{string.Join('/', text.Split('/', '.', '-', '_', ':', '@'))}/";
+    private static string NormalizeWordSeparators(string text) =>
+        $"/{string.Join('/', text.Split('/', '.', '-', '_', ':', '@'))}/";
 
     /// <summary>Removes the environment words that an overlay or a release has added to a name.</summary>
-    public static string Bare(string name) => string.Join('-', name.Split('-').Where(word => RankOf(word) < 0));
+    public static string RemoveEnvironmentWords(string name) =>
+        string.Join('-', name.Split('-').Where(word => GetRank(word) < 0));
 
     /// <summary>Returns whether two names are equal or are synonyms for the same environment.</summary>
-    public static bool AreSame(string one, string other) =>
-        one.Equals(other, StringComparison.OrdinalIgnoreCase) || (RankOf(one) is >= 0 and var rank && rank == RankOf(other));
+    public static bool AreEquivalent(string one, string other) =>
+        one.Equals(other, StringComparison.OrdinalIgnoreCase) || (GetRank(one) is >= 0 and var rank && rank == GetRank(other));
 }

@@ -46,7 +46,7 @@ public sealed record ProgramRoute(EntryKind Kind, string Name)
     public static ProgramRoute FromEntry(ProgramEntry entry) => new(entry.Kind, entry.Name);
 }
 
-public static class EntryKinds
+public static class EntryKindExtensions
 {
     /// <summary>Returns true for consumers, jobs and hosted services, which run without a request.</summary>
     public static bool IsBackground(this EntryKind kind) => kind is EntryKind.Consumer or EntryKind.Job or EntryKind.Background;

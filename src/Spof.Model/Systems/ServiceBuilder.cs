@@ -9,7 +9,7 @@ internal sealed class ServiceBuilder
     private readonly DeploymentTarget _target;
     private readonly Dictionary<string, Component> _components;
     private readonly ILookup<string, Dependency> _dependencies;
-    private readonly ILookup<string?, Component> _parts;
+    private readonly ILookup<string?, Component> _routeGroupsByProgram;
     private readonly ILookup<string, EntryPoint> _entryPointsByOwner;
     private readonly ILookup<string, EntryPoint> _entryPointsByBackend;
     private readonly HashSet<string> _gateways = new(StringComparer.Ordinal);
@@ -19,22 +19,22 @@ internal sealed class ServiceBuilder
         _target = target;
         _components = components;
         _dependencies = target.Dependencies.ToLookup(d => d.From, StringComparer.Ordinal);
-        _parts = target.Components.Where(c => c.PartOf is not null).ToLookup(c => c.PartOf);
+        _routeGroupsByProgram = target.Components.Where(c => c.PartOf is not null).ToLookup(c => c.PartOf);
         EntryPoint[] entryPoints =
         [
             .. target.EntryPoints.Where(e => components.ContainsKey(e.ComponentId)).DistinctBy(e => e.Id),
         ];
         foreach (var entryPoint in entryPoints)
         {
-            Owners[entryPoint.Id] = FindOwner(components[entryPoint.ComponentId]);
+            OwnersByEntryPoint[entryPoint.Id] = FindOwner(components[entryPoint.ComponentId]);
         }
 
-        _entryPointsByOwner = entryPoints.ToLookup(e => Owners[e.Id].Owner, StringComparer.Ordinal);
-        _entryPointsByBackend = entryPoints.ToLookup(e => Owners[e.Id].Backend, StringComparer.Ordinal);
+        _entryPointsByOwner = entryPoints.ToLookup(e => OwnersByEntryPoint[e.Id].Owner, StringComparer.Ordinal);
+        _entryPointsByBackend = entryPoints.ToLookup(e => OwnersByEntryPoint[e.Id].Backend, StringComparer.Ordinal);
     }
 
     /// <summary>Maps each entry point id to the service that receives its requests and the service that handles them.</summary>
-    public Dictionary<string, (string Owner, string Backend)> Owners { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, (string Owner, string Backend)> OwnersByEntryPoint { get; } = new(StringComparer.Ordinal);
 
     public ImmutableArray<Service> Build()
     {
@@ -100,7 +100,7 @@ internal sealed class ServiceBuilder
         Component[] targets =
         [
             .. _dependencies[route.Id]
-                .Where(d => d.Strength == Strength.Hard)
+                .Where(d => d.Strength == DependencyStrength.Hard)
                 .SelectMany(d => d.Targets)
                 .Distinct()
                 .Select(_components.GetValueOrDefault)
@@ -122,7 +122,7 @@ internal sealed class ServiceBuilder
         var pending = new Stack<string>(required);
         while (pending.TryPop(out var id))
         {
-            foreach (var target in _dependencies[id].Where(d => d.Strength != Strength.Soft).SelectMany(d => d.Targets))
+            foreach (var target in _dependencies[id].Where(d => d.Strength != DependencyStrength.Soft).SelectMany(d => d.Targets))
             {
                 if (required.Add(target))
                 {
@@ -139,7 +139,7 @@ internal sealed class ServiceBuilder
     {
         var calls =
             from dependency in _target.Dependencies
-            where dependency.Strength == Strength.Hard && (dependency.Phase & Phase.Request) != 0
+            where dependency.Strength == DependencyStrength.Hard && (dependency.Phase & UsagePhases.Request) != 0
             where _components.GetValueOrDefault(GetProgramId(dependency.From))?.Kind == ComponentKind.Workload
             from callee in dependency.Targets.Select(GetProgramId)
             where callee != GetProgramId(dependency.From)
@@ -177,7 +177,7 @@ internal sealed class ServiceBuilder
     private ImmutableArray<ServiceRoute> CreateRoutes(Component component)
     {
         var routes = new OrderedDictionary<(string Name, string? Backend), ServiceRoute>();
-        foreach (var part in _parts[component.Id].Prepend(component))
+        foreach (var part in _routeGroupsByProgram[component.Id].Prepend(component))
         {
             foreach (var route in part.Routes)
             {
@@ -186,7 +186,7 @@ internal sealed class ServiceBuilder
         }
 
         ServiceRoute[] declared = [.. routes.Values];
-        foreach (var route in _entryPointsByOwner[component.Id].SelectMany(e => GetRoutesOf(e, component, declared)))
+        foreach (var route in _entryPointsByOwner[component.Id].SelectMany(e => GetEntryPointRoutes(e, component, declared)))
         {
             Add(route);
         }
@@ -211,9 +211,9 @@ internal sealed class ServiceBuilder
     }
 
     /// <summary>Returns the routes of a service that an entry point represents.</summary>
-    private IEnumerable<ServiceRoute> GetRoutesOf(EntryPoint entryPoint, Component service, ServiceRoute[] declared)
+    private IEnumerable<ServiceRoute> GetEntryPointRoutes(EntryPoint entryPoint, Component service, ServiceRoute[] declared)
     {
-        var backendId = Owners[entryPoint.Id].Backend;
+        var backendId = OwnersByEntryPoint[entryPoint.Id].Backend;
         var backend = backendId == service.Id ? null : _components.GetValueOrDefault(backendId)?.Name;
         if (!entryPoint.Routes.IsEmpty)
         {

@@ -31,16 +31,16 @@ public sealed record ServiceImpact
     /// summarized, as in "routes of webapp, catalog-api and 5 more".
     /// </summary>
     /// <param name="impacts">The impacts, the most important first.</param>
-    /// <param name="most">The number of services to name.</param>
-    public static string Describe(IReadOnlyList<ServiceImpact> impacts, int most)
+    /// <param name="maxNames">The number of services to name.</param>
+    public static string Describe(IReadOnlyList<ServiceImpact> impacts, int maxNames)
     {
-        if (impacts.Count <= most && (impacts.Count <= 2 || impacts.Count(impact => !impact.IsWhole) <= 1))
+        if (impacts.Count <= maxNames && (impacts.Count <= 2 || impacts.Count(impact => !impact.IsWhole) <= 1))
         {
             return JoinWithAnd([.. impacts.Select(impact => impact.Describe())]);
         }
 
         string[] all = [.. impacts.Select(impact => impact.Name)];
-        var names = all.Length <= most ? JoinWithAnd(all) : Phrases.List(all, most);
+        var names = all.Length <= maxNames ? JoinWithAnd(all) : Phrases.FormatList(all, maxNames);
         if (impacts.All(impact => impact.IsWhole))
         {
             return names;
@@ -57,8 +57,8 @@ public sealed record ServiceImpact
         {
             { IsWhole: true } => Name,
             { Backends: not null } => $"some routes of {Name}",
-            { Routes.IsEmpty: true } => $"{Phrases.Count(Jobs.Length, "job", "jobs")} of {Name}",
-            _ => $"{Phrases.Count(Routes.Length, "route", "routes")} of {Name}",
+            { Routes.IsEmpty: true } => $"{Phrases.FormatCount(Jobs.Length, "job", "jobs")} of {Name}",
+            _ => $"{Phrases.FormatCount(Routes.Length, "route", "routes")} of {Name}",
         };
 
     private static string JoinWithAnd(string[] names) =>

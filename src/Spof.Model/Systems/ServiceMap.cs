@@ -6,14 +6,14 @@ namespace Spof.Model;
 /// </summary>
 public sealed class ServiceMap
 {
-    private const double PartialShare = 0.5;
+    private const double PartialImpactShare = 0.5;
 
-    private readonly ILookup<string, Service> _byName;
+    private readonly ILookup<string, Service> _servicesByName;
     private readonly int _totalWeight;
     private readonly Dictionary<string, Component> _components = new(StringComparer.Ordinal);
     private readonly Dictionary<string, EntryPoint> _entryPoints = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (string Owner, string Backend)> _owners;
-    private readonly Dictionary<string, int> _positions;
+    private readonly Dictionary<string, int> _serviceIndexesById;
     private readonly ILookup<string, (int Service, int Route)> _routesByComponent;
 
     public ServiceMap(DeploymentTarget target)
@@ -29,11 +29,11 @@ public sealed class ServiceMap
         }
 
         var builder = new ServiceBuilder(target, _components);
-        _owners = builder.Owners;
+        _owners = builder.OwnersByEntryPoint;
         Services = builder.Build();
-        _byName = Services.ToLookup(s => s.Name, StringComparer.Ordinal);
+        _servicesByName = Services.ToLookup(s => s.Name, StringComparer.Ordinal);
         _totalWeight = Services.Sum(GetWeight);
-        _positions = Services.Index().ToDictionary(s => s.Item.Id, s => s.Index, StringComparer.Ordinal);
+        _serviceIndexesById = Services.Index().ToDictionary(s => s.Item.Id, s => s.Index, StringComparer.Ordinal);
         _routesByComponent = (
             from service in Services.Index()
             from route in service.Item.Routes.Index()
@@ -47,7 +47,7 @@ public sealed class ServiceMap
 
     /// <summary>Returns the service that the component runs or is a route of; null for any other component.</summary>
     public Service? Find(string componentId) =>
-        _positions.TryGetValue(GetOwnerId(componentId), out var position) ? Services[position] : null;
+        _serviceIndexesById.TryGetValue(GetOwnerId(componentId), out var position) ? Services[position] : null;
 
     /// <summary>
     /// Returns the id of the program or gateway that a route belongs to, or the given id for any other component.
@@ -88,21 +88,21 @@ public sealed class ServiceMap
     /// Returns the share of the system that is affected, from 0 to 1. Each service is weighted by its tier and counts half when
     /// only some of its routes are affected. The routes of a gateway count as the services behind them.
     /// </summary>
-    public double GetShare(ImmutableArray<ServiceImpact> impacts)
+    public double GetAffectedShare(ImmutableArray<ServiceImpact> impacts)
     {
         var shares = new Dictionary<Service, double>(ReferenceEqualityComparer.Instance);
         foreach (var impact in impacts.OrderBy(i => i.Backends is not null))
         {
             if (impact.Backends is not { IsEmpty: false } backends)
             {
-                shares[Services[_positions[impact.ServiceId]]] = impact.IsWhole ? 1 : PartialShare;
+                shares[Services[_serviceIndexesById[impact.ServiceId]]] = impact.IsWhole ? 1 : PartialImpactShare;
                 continue;
             }
 
-            foreach (var backend in backends.SelectMany(name => _byName[name]))
+            foreach (var backend in backends.SelectMany(name => _servicesByName[name]))
             {
                 // Other services still reach a backend when its gateway is down.
-                shares.TryAdd(backend, backend.Role == ServiceRole.Backend || !impact.IsWhole ? PartialShare : 1);
+                shares.TryAdd(backend, backend.Role == ServiceRole.Backend || !impact.IsWhole ? PartialImpactShare : 1);
             }
         }
 
@@ -116,8 +116,8 @@ public sealed class ServiceMap
     /// <summary>
     /// Describes the services and routes of the given entry points, such as "webapp and 3 routes of basket-api".
     /// </summary>
-    public string Describe(IEnumerable<string> entryPointIds, int most = 4) =>
-        ServiceImpact.Describe(GetImpactOfEntryPoints(entryPointIds), most);
+    public string Describe(IEnumerable<string> entryPointIds, int maxNames = 4) =>
+        ServiceImpact.Describe(GetImpactOfEntryPoints(entryPointIds), maxNames);
 
     /// <summary>
     /// Returns the weight of a service by tier. A frontend counts twice, because users notice its outage first.

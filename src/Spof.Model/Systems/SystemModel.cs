@@ -14,7 +14,7 @@ public sealed record SystemModel
 
     /// <summary>The targets whose findings count for the quality gate.</summary>
     [JsonIgnore]
-    public IEnumerable<DeploymentTarget> JudgedTargets => Targets.Where(t => t.Role == TargetRole.Judged);
+    public IEnumerable<DeploymentTarget> AnalyzedTargets => Targets.Where(t => t.Role == TargetRole.Judged);
 
     /// <summary>The alternative values files and overlays of the analyzed targets.</summary>
     public ImmutableArray<Variant> Variants { get; init; } = [];
@@ -31,7 +31,7 @@ public sealed record SystemModel
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
     /// <summary>Notes about user-specified settings that have no effect.</summary>
-    public ImmutableArray<Remark> Remarks { get; init; } = [];
+    public ImmutableArray<SettingRemark> Remarks { get; init; } = [];
 
     /// <inheritdoc cref="ManifestModel.Suppressions"/>
     public ImmutableArray<Suppression> Suppressions { get; init; } = [];
@@ -45,15 +45,15 @@ public sealed record SystemModel
     /// third party, or the deployment of a program.
     /// </summary>
     /// <returns>Its name. Null if all repositories were read, or if they provide everything.</returns>
-    public string? FindNeedOfUnreadRepository()
+    public string? FindDependencyOnUnreadRepository()
     {
         if (!Gaps.Any(g => g.Subject == GapSubject.Repository))
         {
             return null;
         }
 
-        var unresolved = JudgedTargets.SelectMany(t => t.Unlinked).Where(u => !u.IsSoft).Select(u => u.Text);
-        var undeclared = JudgedTargets.SelectMany(t => t.Components).Where(IsUndeclared).Select(c => c.Name);
+        var unresolved = AnalyzedTargets.SelectMany(t => t.Unlinked).Where(u => !u.IsSoft).Select(u => u.Text);
+        var undeclared = AnalyzedTargets.SelectMany(t => t.Components).Where(IsUndeclared).Select(c => c.Name);
         return unresolved.Concat(undeclared).FirstOrDefault();
 
         static bool IsUndeclared(Component component) =>
@@ -66,7 +66,7 @@ public sealed record SystemModel
 
     /// <summary>True if an analyzed target describes how the system runs in production.</summary>
     [JsonIgnore]
-    public bool IsProductionRead =>
+    public bool HasProductionDeployment =>
         Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null, IsUnpublished: false });
 
     /// <summary>The total coverage of the analyzed targets (all targets if none is analyzed), including unread inputs.</summary>
@@ -74,7 +74,7 @@ public sealed record SystemModel
     {
         get
         {
-            var judged = JudgedTargets.ToArray();
+            var judged = AnalyzedTargets.ToArray();
             return (judged.Length > 0 ? judged : Targets.AsEnumerable()).Aggregate(
                 new Coverage(0, 0, 0, 0, Gaps.Where(g => g.Kind != GapKind.Note).Sum(g => g.Files)),
                 (sum, target) => sum + target.Coverage
@@ -121,7 +121,7 @@ public sealed record DeploymentTarget
 
     /// <summary>The platform that runs the target: <see cref="Platform"/> if it is set, otherwise <see cref="Kind"/>.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
-    public TargetKind RunsAs => Platform ?? Kind;
+    public TargetKind EffectivePlatform => Platform ?? Kind;
 
     public TargetRole Role { get; init; }
 
@@ -147,7 +147,7 @@ public sealed record DeploymentTarget
 
     public ImmutableArray<Dependency> Dependencies { get; init; } = [];
 
-    public ImmutableArray<Domain> Domains { get; init; } = [];
+    public ImmutableArray<FailureDomain> Domains { get; init; } = [];
 
     public ImmutableArray<EntryPoint> EntryPoints { get; init; } = [];
 
@@ -159,7 +159,7 @@ public sealed record DeploymentTarget
     public ImmutableArray<UnlinkedEndpoint> Unlinked { get; init; } = [];
 
     /// <summary>The unknown values that belong to no single component, such as a Service that selects no pods.</summary>
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 
     /// <summary>
     /// The IDs of running services and stores that no entry point depends on, not even softly. Their callers were not
@@ -181,15 +181,15 @@ public sealed record Dependency
 
     public int Needed { get; init; } = 1;
 
-    public required Strength Strength { get; init; }
+    public required DependencyStrength Strength { get; init; }
 
-    public Access Access { get; init; } = Access.Both;
+    public AccessModes Access { get; init; } = AccessModes.Both;
 
-    public Phase Phase { get; init; } = Phase.Request;
+    public UsagePhases Phase { get; init; } = UsagePhases.Request;
 
     /// <summary>During linking, before the split by route: the IDs of the code dependencies that this one comes from.</summary>
     [JsonIgnore]
-    public ImmutableArray<string> Code { get; init; } = [];
+    public ImmutableArray<string> CodeDependencyIds { get; init; } = [];
 
     /// <summary>During linking: the path of the address in the caller's code or configuration; null if it has none.</summary>
     [JsonIgnore]
@@ -197,7 +197,7 @@ public sealed record Dependency
 
     /// <summary>
     /// During linking, for a dependency behind a proxy: the calls that it applies to; null for all calls. A key is an
-    /// <see cref="EntryNeed.Route"/>, or empty for an unknown route. Its value is the route that the target receives, if known.
+    /// <see cref="ProgramEntryDependency.Route"/>, or empty for an unknown route. Its value is the route that the target receives, if known.
     /// </summary>
     [JsonIgnore]
     public ImmutableDictionary<string, string?>? ForwardedRoutes { get; init; }
@@ -206,19 +206,19 @@ public sealed record Dependency
     /// During linking: true if a gateway has this dependency only for its own endpoints, not for proxied routes.
     /// </summary>
     [JsonIgnore]
-    public bool IsOfOwnEndpoints { get; init; }
+    public bool IsForOwnEndpointsOnly { get; init; }
 
     /// <summary>
     /// During linking: true if the user specifies the strength, which resolves an unknown strength in the code.
     /// </summary>
     [JsonIgnore]
-    public bool IsStated { get; init; }
+    public bool IsStrengthConfigured { get; init; }
 
     /// <summary>
     /// The role that the address points to in a primary/replica store. Any instance serves a reader address; only the primary
-    /// serves a writer address. <see cref="Access.Both"/> means that the address reaches every role.
+    /// serves a writer address. <see cref="AccessModes.Both"/> means that the address reaches every role.
     /// </summary>
-    public Access Reaches { get; init; } = Access.Both;
+    public AccessModes Reaches { get; init; } = AccessModes.Both;
 
     public Resilience? Client { get; init; }
 
@@ -239,7 +239,7 @@ public sealed record Dependency
     /// <summary>The evidence for the dependency, in the order code, configuration, manifest.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
-    public ImmutableArray<Unknown> Unknowns { get; init; } = [];
+    public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 }
 
 public enum EntryPointKind
@@ -309,14 +309,14 @@ public sealed record EntryPoint
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Returns the name with the first route, for tables in which entry points with the same name must differ.</summary>
-    public string Describe() => Routes.IsEmpty ? Name : $"{Name} ({Phrases.List(Routes, 1)})";
+    public string Describe() => Routes.IsEmpty ? Name : $"{Name} ({Phrases.FormatList(Routes, 1)})";
 
     /// <summary>Returns the SLO for a mode, in percent, or null if none is declared.</summary>
-    public double? TargetOf(Mode mode) =>
+    public double? GetSlo(OperationMode mode) =>
         mode switch
         {
-            Mode.Read => ReadTarget ?? Target,
-            Mode.Write => WriteTarget ?? Target,
+            OperationMode.Read => ReadTarget ?? Target,
+            OperationMode.Write => WriteTarget ?? Target,
             _ => null,
         };
 }
@@ -346,7 +346,7 @@ public sealed record Coverage(
 
     /// <summary>The number of unresolved endpoints, unknown values and unread inputs.</summary>
     [JsonIgnore]
-    public int Missing => Endpoints - EndpointsResolved + Values - ValuesKnown + InputsNotRead;
+    public int UnknownCount => Endpoints - EndpointsResolved + Values - ValuesKnown + InputsNotRead;
 
     public static Coverage operator +(Coverage one, Coverage other) =>
         new(

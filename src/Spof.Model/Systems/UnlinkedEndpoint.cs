@@ -47,12 +47,12 @@ public sealed record UnlinkedEndpoint(
 
     /// <summary>Returns <see cref="UsedBy"/>, or one use by the whole caller when the routes are not known.</summary>
     public ImmutableArray<EndpointUse> GetUses() =>
-        UsedBy ?? [new(From, IsSoft ? Strength.Soft : Strength.Unknown, Phase.Request)];
+        UsedBy ?? [new(From, IsSoft ? DependencyStrength.Soft : DependencyStrength.Unknown, UsagePhases.Request)];
 
     /// <summary>Names the dependency by what it is, such as "SQL Server (ConnectionStrings:Orders)".</summary>
     public string Describe()
     {
-        if (Technology is null || Server.Named(Technology) is not { IsGeneralPurpose: false } server)
+        if (Technology is null || Server.FindByName(Technology) is not { IsGeneralPurpose: false } server)
         {
             return Key is null || Key == Text ? Text : $"{Text} ({Key})";
         }
@@ -66,4 +66,4 @@ public sealed record UnlinkedEndpoint(
 /// <param name="ComponentId">The program, or the group of its routes, that makes the call.</param>
 /// <param name="Strength">What happens to the caller when the call fails.</param>
 /// <param name="Phase">When the call is made.</param>
-public sealed record EndpointUse(string ComponentId, Strength Strength, Phase Phase);
+public sealed record EndpointUse(string ComponentId, DependencyStrength Strength, UsagePhases Phase);

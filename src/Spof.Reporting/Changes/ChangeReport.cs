@@ -9,50 +9,52 @@ public static partial class ChangeReport
 {
     private const int LabelWidth = 10;
 
-    private static readonly JsonSerializerOptions Options = JsonReports.Options(ChangeTypes.Default);
+    private static readonly JsonSerializerOptions Options = JsonReports.CreateOptions(ChangeJsonContext.Default);
 
     /// <summary>Writes the differences as terminal text.</summary>
     /// <param name="output">The writer to write to.</param>
     /// <param name="assessment">An assessment that was compared with a baseline.</param>
     /// <param name="screen">The width and color support of the terminal.</param>
     /// <param name="detail">The verbosity. Detailed and above also list notes; quiet writes only if something got worse.</param>
-    public static void WriteText(TextWriter output, Assessment assessment, Screen screen, TextDetail detail)
+    public static void WriteText(TextWriter output, Assessment assessment, TerminalStyle screen, TextDetail detail)
     {
         var changes = assessment.Changes!;
-        if (detail == TextDetail.Quiet && !changes.IsWorse && assessment.OpenFindings.All(f => f.Acceptance is null))
+        if (detail == TextDetail.Quiet && !changes.IsWorse && assessment.UnacceptedFindings.All(f => f.Acceptance is null))
         {
             return;
         }
 
-        output.WriteLine($"{screen.Bold(SafeText.MakeSafe(assessment.System.Name))}: {ChangeText.Counts(assessment, changes)}");
-        foreach (var warning in ChangeText.Warnings(assessment))
+        output.WriteLine(
+            $"{screen.FormatBold(SafeText.MakeSafe(assessment.System.Name))}: {ChangeText.FormatCounts(assessment, changes)}"
+        );
+        foreach (var warning in ChangeText.GetWarnings(assessment))
         {
-            output.WriteFilled("! ", warning, screen.Width);
+            output.WriteWithHangingIndent("! ", warning, screen.Width);
         }
 
-        foreach (var change in detail >= TextDetail.Detailed ? changes.Findings : changes.Notable)
+        foreach (var change in detail >= TextDetail.Detailed ? changes.Findings : changes.NotableChanges)
         {
             var head =
-                $"{Words.Describe(change.Kind), -LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {SarifText.LevelOf(change.Now?.Level ?? change.Level)} {change.RuleId}";
+                $"{DisplayText.Describe(change.Kind), -LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {SarifText.FormatSeverity(change.Now?.Level ?? change.Level)} {change.RuleId}";
             var coloredHead = change.Kind switch
             {
-                <= ChangeKind.Worse => screen.Red(head),
-                ChangeKind.Gone => screen.Green(head),
+                <= FindingChangeKind.Worse => screen.FormatRed(head),
+                FindingChangeKind.Gone => screen.FormatGreen(head),
                 _ => head,
             };
-            var location = screen.Faint(SafeText.MakeSafe($"{change.Now?.Place?.At}"));
+            var location = screen.FormatFaint(SafeText.MakeSafe($"{change.Now?.PrimaryEvidence?.At}"));
             output.WriteLine();
             output.WriteLine($"{coloredHead}  {location}".TrimEnd());
-            output.WriteFilled(new string(' ', LabelWidth), DescribeWithFix(change, changes), screen.Width);
+            output.WriteWithHangingIndent(new string(' ', LabelWidth), DescribeWithFix(change, changes), screen.Width);
         }
 
         string[] rest =
         [
-            .. ChangeText.Downtimes(changes).Take(20).Select(d => $"Downtime of {d.EntryPoints}: {d.Before} → {d.Now}."),
-            .. ChangeText.Remarks(assessment),
+            .. ChangeText.GetDowntimeRows(changes).Take(20).Select(d => $"Downtime of {d.EntryPoints}: {d.Before} → {d.Now}."),
+            .. ChangeText.GetRemarks(assessment),
         ];
         output.Write(rest.Length > 0 ? output.NewLine : "");
-        Array.ForEach(rest, line => output.WriteFilled("", line, screen.Width));
+        Array.ForEach(rest, line => output.WriteWithHangingIndent("", line, screen.Width));
     }
 
     /// <summary>
@@ -60,8 +62,8 @@ public static partial class ChangeReport
     /// </summary>
     private static string DescribeWithFix(FindingChange change, SystemChanges changes)
     {
-        var sentence = ChangeText.Sentence(change, changes);
-        if (change is not { Kind: <= ChangeKind.Worse, Now.Fix: var fix })
+        var sentence = ChangeText.DescribeChange(change, changes);
+        if (change is not { Kind: <= FindingChangeKind.Worse, Now.Fix: var fix })
         {
             return sentence;
         }
@@ -72,31 +74,31 @@ public static partial class ChangeReport
     }
 
     /// <summary>Returns the differences as JSON. The schema is documented in <c>docs/pull-requests.md</c>.</summary>
-    public static string Json(Assessment assessment)
+    public static string FormatJson(Assessment assessment)
     {
         var changes = assessment.Changes!;
-        var hidden = changes.Hidden.Select(f => new Row(
+        var hidden = changes.Hidden.Select(f => new FindingChangeRow(
             "hidden",
             f.RuleId,
-            SarifText.LevelOf(f.Level),
+            SarifText.FormatSeverity(f.Level),
             f.NodeId,
             f.NodeName,
             f.Message,
-            f.Place?.At.ToString(),
+            f.PrimaryEvidence?.At.ToString(),
             f.Fingerprint
         ));
-        var findings = changes.Findings.Select(c => new Row(
-            Words.Describe<ChangeKind>(c.Kind),
+        var findings = changes.Findings.Select(c => new FindingChangeRow(
+            DisplayText.Describe<FindingChangeKind>(c.Kind),
             c.RuleId,
-            SarifText.LevelOf(c.Now?.Level ?? c.Level),
+            SarifText.FormatSeverity(c.Now?.Level ?? c.Level),
             c.NodeId,
             c.NodeName,
-            ChangeText.Sentence(c, changes),
-            c.Now?.Place?.At.ToString(),
+            ChangeText.DescribeChange(c, changes),
+            c.Now?.PrimaryEvidence?.At.ToString(),
             c.Now?.Fingerprint ?? c.Before!.Fingerprint
         ));
         return JsonSerializer.Serialize(
-            new Document(
+            new ChangeDocument(
                 "1.0",
                 changes.IsWorse,
                 assessment.System.Coverage.Share,
@@ -105,21 +107,21 @@ public static partial class ChangeReport
                 [.. changes.Downtimes],
                 [.. changes.Parts]
             ),
-            Options.TypeInfo<Document>()
+            Options.GetJsonTypeInfo<ChangeDocument>()
         );
     }
 
-    private sealed record Document(
+    private sealed record ChangeDocument(
         string SchemaVersion,
         bool IsWorse,
         double? Known,
         double? KnownBefore,
-        Row[] Findings,
+        FindingChangeRow[] Findings,
         DowntimeChange[] Downtimes,
-        PartChange[] Parts
+        ComponentChange[] Parts
     );
 
-    private sealed record Row(
+    private sealed record FindingChangeRow(
         string Change,
         string RuleId,
         string Level,
@@ -130,6 +132,6 @@ public static partial class ChangeReport
         string Fingerprint
     );
 
-    [JsonSerializable(typeof(Document))]
-    private sealed partial class ChangeTypes : JsonSerializerContext;
+    [JsonSerializable(typeof(ChangeDocument))]
+    private sealed partial class ChangeJsonContext : JsonSerializerContext;
 }

@@ -10,19 +10,19 @@ internal static partial class Markdown
     /// so these are broken up with a word joiner.
     /// </summary>
     public static string Escape(string text) =>
-        Live().Replace(Markup().Replace(SafeText.MakeSafe(text, 1000), @"\$0"), "$0&#8288;");
+        GetAutolinkRegex().Replace(GetMarkupRegex().Replace(SafeText.MakeSafe(text, 1000), @"\$0"), "$0&#8288;");
 
-    public static string Code(string text) => $"`{SafeText.MakeSafe(text, 300).Replace('`', '\'').Replace('|', '¦')}`";
+    public static string FormatCode(string text) => $"`{SafeText.MakeSafe(text, 300).Replace('`', '\'').Replace('|', '¦')}`";
 
     /// <summary>Formats a table. The cells must already be escaped.</summary>
-    public static string Table(string[] head, IEnumerable<string[]> rows) =>
+    public static string FormatTable(string[] headers, IEnumerable<string[]> rows) =>
         string.Concat(
-            rows.Prepend([.. head.Select(_ => "---")]).Prepend(head).Select(cells => $"| {string.Join(" | ", cells)} |\n")
+            rows.Prepend([.. headers.Select(_ => "---")]).Prepend(headers).Select(cells => $"| {string.Join(" | ", cells)} |\n")
         );
 
     [GeneratedRegex(@"[\\`*_\[\]<>|~&$!#]")]
-    private static partial Regex Markup();
+    private static partial Regex GetMarkupRegex();
 
     [GeneratedRegex(@"[@#]|:(?=\S)|www(?=\.)", RegexOptions.IgnoreCase)]
-    private static partial Regex Live();
+    private static partial Regex GetAutolinkRegex();
 }

@@ -7,16 +7,19 @@ namespace Spof.Reporting;
 /// <summary>Formats the checks of <c>spof doctor</c> as JSON. The schema is documented in <c>docs/commands.md</c>.</summary>
 public static partial class DoctorJson
 {
-    private static readonly JsonSerializerOptions Options = JsonReports.Options(
-        Types.Default,
+    private static readonly JsonSerializerOptions Options = JsonReports.CreateOptions(
+        DoctorJsonContext.Default,
         new JsonStringEnumConverter<CheckState>(JsonNamingPolicy.CamelCase)
     );
 
-    public static string Text(ImmutableArray<SystemCheck> checks) =>
-        JsonSerializer.Serialize(new Document("1.0", checks, SuggestedSetting.BuildYaml(checks)), Options.TypeInfo<Document>());
+    public static string Serialize(ImmutableArray<SystemCheck> checks) =>
+        JsonSerializer.Serialize(
+            new DoctorDocument("1.0", checks, SuggestedSetting.BuildYaml(checks)),
+            Options.GetJsonTypeInfo<DoctorDocument>()
+        );
 
-    private sealed record Document(string SchemaVersion, ImmutableArray<SystemCheck> Checks, string? Yaml);
+    private sealed record DoctorDocument(string SchemaVersion, ImmutableArray<SystemCheck> Checks, string? Yaml);
 
-    [JsonSerializable(typeof(Document))]
-    private sealed partial class Types : JsonSerializerContext;
+    [JsonSerializable(typeof(DoctorDocument))]
+    private sealed partial class DoctorJsonContext : JsonSerializerContext;
 }

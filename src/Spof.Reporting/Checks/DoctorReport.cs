@@ -3,14 +3,14 @@ namespace Spof.Reporting;
 /// <summary>Formats the checks of <c>spof doctor</c> as terminal text.</summary>
 public static class DoctorReport
 {
-    private const int MostDetails = 8;
+    private const int MaxDetailsPerCheck = 8;
 
     /// <summary>Writes each check with its details and fix, followed by the suggested <c>spof.yml</c> entries.</summary>
     /// <param name="output">The writer to write to.</param>
     /// <param name="checks">The checks to write.</param>
-    /// <param name="isWhole">True to write all details instead of the first few.</param>
+    /// <param name="showAllDetails">True to write all details instead of the first few.</param>
     /// <param name="screen">The color support of the terminal.</param>
-    public static void Write(TextWriter output, ImmutableArray<SystemCheck> checks, bool isWhole, Screen screen)
+    public static void Write(TextWriter output, ImmutableArray<SystemCheck> checks, bool showAllDetails, TerminalStyle screen)
     {
         var width = checks.Max(c => c.Name.Length);
         foreach (var check in checks)
@@ -18,7 +18,7 @@ public static class DoctorReport
             output.WriteLine(
                 $"{FormatState(check.State, screen)}  {SafeText.MakeSafe(check.Name).PadRight(width)}  {SafeText.MakeSafe(check.Text, 500)}"
             );
-            var shown = isWhole ? check.Details.Length : MostDetails;
+            var shown = showAllDetails ? check.Details.Length : MaxDetailsPerCheck;
             foreach (var detail in check.Details.Take(shown))
             {
                 output.WriteWrapped("- ", detail);
@@ -39,18 +39,20 @@ public static class DoctorReport
         {
             output.WriteLine();
             output.WriteLine(
-                screen.Bold("Add this to spof.yml. Replace each <placeholder>, and delete the entries that you cannot fill in.")
+                screen.FormatBold(
+                    "Add this to spof.yml. Replace each <placeholder>, and delete the entries that you cannot fill in."
+                )
             );
             output.WriteLine();
             output.Write(yaml.ReplaceLineEndings(output.NewLine));
         }
     }
 
-    private static string FormatState(CheckState state, Screen screen) =>
+    private static string FormatState(CheckState state, TerminalStyle screen) =>
         state switch
         {
-            CheckState.Ok => screen.Green("OK") + "   ",
-            CheckState.Warning => screen.Yellow("WARN") + " ",
-            _ => screen.Red("ERROR"),
+            CheckState.Ok => screen.FormatGreen("OK") + "   ",
+            CheckState.Warning => screen.FormatYellow("WARN") + " ",
+            _ => screen.FormatRed("ERROR"),
         };
 }

@@ -22,21 +22,22 @@ public sealed record SuggestedSetting(string Section, string Entry)
         return sections.Length == 0 ? null : string.Concat(sections);
     }
 
-    internal static SuggestedSetting ForEntryPoint() => new("entryPoints", "{ name: <name>, match: { node: <component> } }");
+    internal static SuggestedSetting CreateForEntryPoint() =>
+        new("entryPoints", "{ name: <name>, match: { node: <component> } }");
 
-    internal static SuggestedSetting ForUnreached(string id) =>
+    internal static SuggestedSetting CreateForUnreachedComponent(string id) =>
         new("links", $"{{ from: <caller>, to: {Quote(id)}, strength: <hard|soft> }}");
 
-    internal static SuggestedSetting ForUnresolved(string callerId, string address) =>
+    internal static SuggestedSetting CreateForUnresolvedAddress(string callerId, string address) =>
         new(
             "links",
-            $"{{ from: {Quote(callerId)}, to: <component|host:NAME>, strength: <hard|soft> }}  # {SafeText.ForXml(address)}"
+            $"{{ from: {Quote(callerId)}, to: <component|host:NAME>, strength: <hard|soft> }}  # {SafeText.MakeSafeForXml(address)}"
         );
 
-    internal static SuggestedSetting ForDependency(string callerId, string calledId) =>
+    internal static SuggestedSetting CreateForDependency(string callerId, string calledId) =>
         new("links", $"{{ from: {Quote(callerId)}, to: {Quote(calledId)}, strength: <hard|soft|none> }}");
 
-    internal static SuggestedSetting ForComponent(string id, bool lacksReplicas, bool lacksFailover)
+    internal static SuggestedSetting CreateForComponent(string id, bool lacksReplicas, bool lacksFailover)
     {
         var replicas = lacksReplicas ? ", replicas: <count>" : "";
         var failover = lacksFailover ? ", failover: <automatic|manual|none>" : "";
@@ -44,5 +45,5 @@ public sealed record SuggestedSetting(string Section, string Entry)
     }
 
     /// <summary>Quotes an ID as a single-line YAML string. IDs come from scanned files and are untrusted.</summary>
-    private static string Quote(string text) => $"'{SafeText.ForXml(text).Replace("'", "''", StringComparison.Ordinal)}'";
+    private static string Quote(string text) => $"'{SafeText.MakeSafeForXml(text).Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -11,15 +11,15 @@ internal sealed record UnknownValue(string Text, string? Key = null, SuggestedSe
         [
             .. target.Components.SelectMany(FindInComponent),
             .. FindInDependencies(target).DistinctBy(value => value.Setting),
-            .. target.Unknowns.Select(unknown => new UnknownValue(Words.Describe(unknown))),
+            .. target.Unknowns.Select(unknown => new UnknownValue(DisplayText.Describe(unknown))),
         ];
 
     private static IEnumerable<UnknownValue> FindInComponent(Component component)
     {
         // Coverage counts the same values: first the replica count, then the failover mode of a data store.
-        Unknown?[] values = [.. DecidingValues.Of([component], [])];
+        UnknownFact?[] values = [.. OutcomeRelevantValues.Enumerate([component], [])];
         var (replicas, failover) = (values.ElementAtOrDefault(0), values.ElementAtOrDefault(1));
-        var setting = SuggestedSetting.ForComponent(component.Id, replicas is not null, failover is not null);
+        var setting = SuggestedSetting.CreateForComponent(component.Id, replicas is not null, failover is not null);
         if (replicas is not null)
         {
             yield return new(Describe($"Replica count of {component.Name} is unknown", replicas), "nodes[].replicas", setting);
@@ -35,14 +35,14 @@ internal sealed record UnknownValue(string Text, string? Key = null, SuggestedSe
     {
         var services = new ServiceLookup(target);
         return from dependency in target.Dependencies
-            from unknown in DecidingValues.Of([], [dependency]).OfType<Unknown>()
+            from unknown in OutcomeRelevantValues.Enumerate([], [dependency]).OfType<UnknownFact>()
             from called in dependency.Targets
             select new UnknownValue(
                 Describe($"{services.GetName(dependency.From)} may need {services.GetName(called)}", unknown),
                 "links[].strength",
-                SuggestedSetting.ForDependency(services.GetId(dependency.From), services.GetId(called))
+                SuggestedSetting.CreateForDependency(services.GetId(dependency.From), services.GetId(called))
             );
     }
 
-    private static string Describe(string subject, Unknown unknown) => Words.Describe(unknown with { What = subject });
+    private static string Describe(string subject, UnknownFact unknown) => DisplayText.Describe(unknown with { What = subject });
 }

@@ -9,8 +9,8 @@ namespace Spof.Reporting;
 /// </summary>
 public sealed class RoutesReport
 {
-    private const int WidestRoute = 44;
-    private const string NoDependencies = "no remote dependencies";
+    private const int MaxRouteColumnWidth = 44;
+    private const string NoDependenciesText = "no remote dependencies";
 
     private static readonly (string Answer, string Label)[] CallLabels =
     [
@@ -21,16 +21,16 @@ public sealed class RoutesReport
     ];
 
     private readonly List<ResolvedService> _services = [];
-    private readonly ILookup<string, EntryRow> _calls;
+    private readonly ILookup<string, EntryDependencyRow> _calls;
 
     /// <summary>Resolves the dependencies of the services to show.</summary>
     /// <param name="system">The system.</param>
     /// <param name="calls">The calls in the code of all programs.</param>
     /// <param name="name">The only service or program to show; null for all.</param>
-    public RoutesReport(SystemModel system, ImmutableArray<EntryRow> calls, string? name)
+    public RoutesReport(SystemModel system, ImmutableArray<EntryDependencyRow> calls, string? name)
     {
         var programs = system.Projects.DistinctBy(p => p.Id).ToDictionary(p => p.Id, p => p.AssemblyName, StringComparer.Ordinal);
-        foreach (var target in system.JudgedTargets)
+        foreach (var target in system.AnalyzedTargets)
         {
             var resolver = new DependencyResolver(target);
             var projects = target
@@ -62,7 +62,7 @@ public sealed class RoutesReport
         [
             .. calls
                 .Where(row => IsWanted(row.Program) || shown.Contains(row.Program))
-                .Select(row => Annotate(row, requirements[(row.Program, row.Entry)])),
+                .Select(row => AddServiceRequirements(row, requirements[(row.Program, row.Entry)])),
         ];
         _calls = Calls.ToLookup(row => row.Program, StringComparer.Ordinal);
 
@@ -70,28 +70,32 @@ public sealed class RoutesReport
     }
 
     /// <summary>The calls in the code of the programs that are shown.</summary>
-    public ImmutableArray<EntryRow> Calls { get; }
+    public ImmutableArray<EntryDependencyRow> Calls { get; }
 
     /// <summary>True when there is no service and no program to show.</summary>
     public bool IsEmpty => _services.Count == 0 && Calls.IsEmpty;
 
-    public void WriteText(TextWriter output, Screen screen)
+    public void WriteText(TextWriter output, TerminalStyle screen)
     {
         foreach (var service in _services)
         {
             var code = service
                 .Programs.Where(program => program != service.Service.Name)
-                .Prepend(ServiceSummaries.DescribeSize(service.Service));
+                .Prepend(ServiceSummarizer.DescribeSize(service.Service));
             output.WriteLine(
-                $"{screen.Bold(SafeText.MakeSafe(service.Service.Name))} ({SafeText.MakeSafe(string.Join(", ", code))})"
+                $"{screen.FormatBold(SafeText.MakeSafe(service.Service.Name))} ({SafeText.MakeSafe(string.Join(", ", code))})"
             );
-            WriteRows(output, screen, [.. GetRouteRows(service), .. GetOtherRows(service), .. GetInferredRows(service.Programs)]);
+            WriteRows(
+                output,
+                screen,
+                [.. GetRouteRows(service), .. GetNonRouteRows(service), .. GetInferredRows(service.Programs)]
+            );
         }
 
         var deployed = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
         foreach (var program in _calls.Where(program => !deployed.Contains(program.Key)))
         {
-            output.WriteLine($"{screen.Bold(SafeText.MakeSafe(program.Key))} (not deployed by the analyzed target)");
+            output.WriteLine($"{screen.FormatBold(SafeText.MakeSafe(program.Key))} (not deployed by the analyzed target)");
             var entries = program.GroupBy(row => row.Entry).Select(entry => (entry.Key, DescribeCalls(entry)));
             WriteRows(output, screen, [.. entries, .. GetInferredRows([program.Key])]);
         }
@@ -116,19 +120,19 @@ public sealed class RoutesReport
         );
 
     /// <summary>Adds a reason to the row of a route that makes no remote call but fails when its whole service is down.</summary>
-    private static EntryRow Annotate(EntryRow row, IEnumerable<string> required) =>
-        row.Dependency == EntryRow.None && required.Any()
+    private static EntryDependencyRow AddServiceRequirements(EntryDependencyRow row, IEnumerable<string> required) =>
+        row.Dependency == EntryDependencyRow.NoDependency && required.Any()
             ? row with
             {
-                Reason = $"it makes no remote call itself, but its service requires {Phrases.List(required.Distinct())}",
+                Reason = $"it makes no remote call itself, but its service requires {Phrases.FormatList(required.Distinct())}",
             }
             : row;
 
-    private static void WriteRows(TextWriter output, Screen screen, (string Name, string[] Lines)[] rows)
+    private static void WriteRows(TextWriter output, TerminalStyle screen, (string Name, string[] Lines)[] rows)
     {
         var width = rows.Select(row => row.Name.Length)
-            .Where(length => length <= WidestRoute)
-            .DefaultIfEmpty(WidestRoute / 2)
+            .Where(length => length <= MaxRouteColumnWidth)
+            .DefaultIfEmpty(MaxRouteColumnWidth / 2)
             .Max();
         foreach (var (name, lines) in rows)
         {
@@ -142,7 +146,7 @@ public sealed class RoutesReport
 
             foreach (var (position, line) in lines.Index())
             {
-                output.WriteFilled(position == 0 ? head : indent, line, screen.Width);
+                output.WriteWithHangingIndent(position == 0 ? head : indent, line, screen.Width);
             }
         }
 
@@ -154,7 +158,7 @@ public sealed class RoutesReport
     {
         var unresolved = service
             .Programs.SelectMany(program => _calls[program])
-            .Where(row => row.Dependency == EntryRow.Any)
+            .Where(row => row.Dependency == EntryDependencyRow.UnresolvedDependency)
             .ToLookup(row => row.Entry, row => row.Reason);
         var routes = service.Service.Routes.Zip(service.Dependencies, (route, dependencies) =>
             (Route: route, Dependencies: dependencies)
@@ -168,11 +172,12 @@ public sealed class RoutesReport
         );
         foreach (var group in routeGroups)
         {
-            var name = group.Key.Name ?? Phrases.Fit(WidestRoute, 2, most => Phrases.List(group.Select(r => r.Route.Name), most));
+            var name = group.Key.Name
+                ?? Phrases.FormatToFit(MaxRouteColumnWidth, 2, most => Phrases.FormatList(group.Select(r => r.Route.Name), most));
             var lines = DescribeDependencies(group.First().Dependencies);
             if (unresolved[name].FirstOrDefault() is { } reason)
             {
-                lines = [.. lines.Where(line => line != NoDependencies), $"has an unresolved call: {reason}"];
+                lines = [.. lines.Where(line => line != NoDependenciesText), $"has an unresolved call: {reason}"];
             }
 
             yield return (name == service.Service.Name ? "any request" : name, lines);
@@ -196,11 +201,14 @@ public sealed class RoutesReport
         [
             .. dependencies
                 .Where(d => d.Kind != DependencyKind.Startup)
-                .GroupBy(d => d.Kind, (kind, same) => $"{Words.Describe(kind)} {string.Join(", ", same.Select(d => d.Name))}")
-                .DefaultIfEmpty(NoDependencies),
+                .GroupBy(
+                    d => d.Kind,
+                    (kind, same) => $"{DisplayText.Describe(kind)} {string.Join(", ", same.Select(d => d.Name))}"
+                )
+                .DefaultIfEmpty(NoDependenciesText),
         ];
 
-    private IEnumerable<(string Name, string[] Lines)> GetOtherRows(ResolvedService service)
+    private IEnumerable<(string Name, string[] Lines)> GetNonRouteRows(ResolvedService service)
     {
         var routes = service.Service.Routes.Select(route => route.Name).ToHashSet(StringComparer.Ordinal);
         return service
@@ -219,12 +227,14 @@ public sealed class RoutesReport
             : [("inferred", [$"{string.Join(", ", names)} (matched by name; restore the packages to confirm)"])];
     }
 
-    private static string[] DescribeCalls(IEnumerable<EntryRow> rows) =>
+    private static string[] DescribeCalls(IEnumerable<EntryDependencyRow> rows) =>
         [
             .. (
                 from label in CallLabels
-                let names = rows.Where(row => row.Answer == label.Answer)
-                    .Select(row => row.Dependency == EntryRow.Any ? $"anything ({row.Reason})" : row.Dependency)
+                let names = rows.Where(row => row.Strength == label.Answer)
+                    .Select(row =>
+                        row.Dependency == EntryDependencyRow.UnresolvedDependency ? $"anything ({row.Reason})" : row.Dependency
+                    )
                     .Distinct()
                     .ToArray()
                 where names.Length > 0
@@ -238,7 +248,7 @@ public sealed class RoutesReport
             ["target"] = service.TargetId,
             ["id"] = service.Service.Id,
             ["name"] = service.Service.Name,
-            ["role"] = Words.Describe(service.Service.Role),
+            ["role"] = DisplayText.Describe(service.Service.Role),
             ["routes"] = service
                 .Service.Routes.Zip(service.Dependencies)
                 .ToJsonArray(route => new JsonObject
@@ -249,21 +259,21 @@ public sealed class RoutesReport
                     {
                         ["id"] = d.ComponentId,
                         ["name"] = d.Name,
-                        ["kind"] = Words.Describe<DependencyKind>(d.Kind),
+                        ["kind"] = DisplayText.Describe<DependencyKind>(d.Kind),
                     }),
                 }),
         };
 
-    private static JsonObject ConvertCall(EntryRow row) =>
+    private static JsonObject ConvertCall(EntryDependencyRow row) =>
         new()
         {
             ["program"] = row.Program,
             ["entry"] = row.Entry,
             ["dependency"] = row.Dependency,
-            ["answer"] = row.Answer,
+            ["answer"] = row.Strength,
             ["inferred"] = row.IsInferred,
             ["reason"] = row.Reason,
-            ["way"] = row.Way.ToJsonArray(at => $"{at.Path}:{at.Line}"),
+            ["way"] = row.CallPath.ToJsonArray(at => $"{at.Path}:{at.Line}"),
         };
 
     /// <summary>A service with the names of its programs, and the dependencies of each of its routes.</summary>

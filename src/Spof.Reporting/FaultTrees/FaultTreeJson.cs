@@ -24,7 +24,7 @@ public static class FaultTreeJson
         json.WriteNumber("events", tree.Events.Length);
         WriteCutSets(json, solution, maxOrder, limit);
         WriteNumber(json, "probability", solution.Probability);
-        if (solution.WhyNoProbability is { } why)
+        if (solution.MissingProbabilityReason is { } why)
         {
             json.WriteString("noProbabilityBecause", why);
         }
@@ -38,13 +38,13 @@ public static class FaultTreeJson
         if (solution.CutSets is not { } sets)
         {
             json.WriteNull("minimalCutSets");
-            json.WriteString("noMinimalCutSetsBecause", solution.WhyNoCutSets);
+            json.WriteString("noMinimalCutSetsBecause", solution.MissingCutSetsReason);
             return;
         }
 
         json.WriteStartObject("minimalCutSets");
         WriteNumber(json, "maxOrder", maxOrder);
-        WriteCount(json, "total", sets.Total);
+        WriteCount(json, "total", sets.TotalCount);
         json.WriteStartArray("byOrder");
         for (var order = 0; order < sets.CountByOrder.Length; order++)
         {
@@ -59,7 +59,7 @@ public static class FaultTreeJson
 
         json.WriteEndArray();
         json.WriteStartArray("listed");
-        foreach (var set in sets.List().Take(limit))
+        foreach (var set in sets.EnumerateAll().Take(limit))
         {
             json.WriteStartArray();
             foreach (var e in set)
@@ -80,8 +80,8 @@ public static class FaultTreeJson
         foreach (var i in solution.Importances)
         {
             json.WriteStartObject();
-            json.WriteString("event", solution.Tree.Events[i.Event].Name);
-            WriteNumber(json, "probability", solution.Tree.Events[i.Event].Probability);
+            json.WriteString("event", solution.Tree.Events[i.EventIndex].Name);
+            WriteNumber(json, "probability", solution.Tree.Events[i.EventIndex].Probability);
             WriteNumber(json, "birnbaum", i.Birnbaum);
             WriteNumber(json, "criticality", i.Criticality);
             WriteNumber(json, "fussellVesely", i.FussellVesely);

@@ -17,15 +17,15 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
     {
         output.WriteLine($"Fault tree {SafeText.MakeSafe(_tree.Name)}, top event {SafeText.MakeSafe(_tree.TopName)}");
         output.WriteLine(
-            $"{Phrases.Count(_tree.Gates.Length, "gate", "gates")}, {Phrases.Count(_tree.Events.Length, "basic event", "basic events")}"
+            $"{Phrases.FormatCount(_tree.Gates.Length, "gate", "gates")}, {Phrases.FormatCount(_tree.Events.Length, "basic event", "basic events")}"
         );
         output.WriteLine();
         WriteCutSets();
         output.WriteLine();
         output.WriteLine(
             solution.Probability is { } p
-                ? $"Probability of the top event  {Exact(p)}"
-                : $"Probability of the top event: none, {SafeText.MakeSafe(solution.WhyNoProbability!)}"
+                ? $"Probability of the top event  {FormatFullPrecision(p)}"
+                : $"Probability of the top event: none, {SafeText.MakeSafe(solution.MissingProbabilityReason!)}"
         );
         if (!solution.Importances.IsEmpty && limit > 0)
         {
@@ -36,37 +36,37 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
 
     private void WriteCutSets()
     {
-        var what = "Minimal cut sets" + (maxOrder is { } order ? $" up to order {order}" : "");
+        var title = "Minimal cut sets" + (maxOrder is { } order ? $" up to order {order}" : "");
         if (solution.CutSets is not { } sets)
         {
-            output.WriteLine($"{what}: none, {SafeText.MakeSafe(solution.WhyNoCutSets!)}");
+            output.WriteLine($"{title}: none, {SafeText.MakeSafe(solution.MissingCutSetsReason!)}");
             return;
         }
 
-        output.WriteLine($"{what}: {Number(sets.Total)}");
+        output.WriteLine($"{title}: {FormatCount(sets.TotalCount)}");
         for (var i = 0; i < sets.CountByOrder.Length; i++)
         {
             if (!sets.CountByOrder[i].IsZero)
             {
-                output.WriteLine($"  order {i, -3} {Number(sets.CountByOrder[i]), 20}");
+                output.WriteLine($"  order {i, -3} {FormatCount(sets.CountByOrder[i]), 20}");
             }
         }
 
-        var listed = sets.List().Take(limit).ToArray();
+        var listed = sets.EnumerateAll().Take(limit).ToArray();
         if (listed.Length == 0)
         {
             return;
         }
 
         output.WriteLine();
-        output.WriteLine(listed.Length == sets.Total ? "All of them" : $"The first {listed.Length}");
+        output.WriteLine(listed.Length == sets.TotalCount ? "All of them" : $"The first {listed.Length}");
         foreach (var set in listed)
         {
-            output.WriteLine($"  {set.Length, -3} {Text(set)}");
+            output.WriteLine($"  {set.Length, -3} {FormatCutSet(set)}");
         }
     }
 
-    private string Text(ImmutableArray<int> set) =>
+    private string FormatCutSet(ImmutableArray<int> set) =>
         set.IsEmpty
             ? "(nothing: the top event always happens)"
             : string.Join(", ", set.Select(e => SafeText.MakeSafe(_tree.Events[e].Name)));
@@ -76,10 +76,10 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
         var listed = solution
             .Importances.OrderByDescending(i => i.Criticality)
             .ThenByDescending(i => i.Birnbaum)
-            .ThenBy(i => i.Event)
+            .ThenBy(i => i.EventIndex)
             .Take(limit)
             .ToArray();
-        var width = Math.Clamp(listed.Max(i => SafeText.MakeSafe(_tree.Events[i.Event].Name).Length), 5, 40);
+        var width = Math.Clamp(listed.Max(i => SafeText.MakeSafe(_tree.Events[i.EventIndex].Name).Length), 5, 40);
         output.WriteLine(
             listed.Length == solution.Importances.Length
                 ? "Importance"
@@ -90,18 +90,18 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
         );
         foreach (var i in listed)
         {
-            var e = _tree.Events[i.Event];
+            var e = _tree.Events[i.EventIndex];
             output.WriteLine(
-                $"  {SafeText.MakeSafe(e.Name).PadRight(width)}  {Short(e.Probability!.Value), 11} {Short(i.Birnbaum), 10} {Short(i.Criticality), 12} {Short(i.FussellVesely), 15} {Short(i.RiskAchievementWorth), 10} {Short(i.RiskReductionWorth), 10}"
+                $"  {SafeText.MakeSafe(e.Name).PadRight(width)}  {FormatRounded(e.Probability!.Value), 11} {FormatRounded(i.Birnbaum), 10} {FormatRounded(i.Criticality), 12} {FormatRounded(i.FussellVesely), 15} {FormatRounded(i.RiskAchievementWorth), 10} {FormatRounded(i.RiskReductionWorth), 10}"
             );
         }
     }
 
-    private static string Number(BigInteger count) => count.ToString("N0", CultureInfo.InvariantCulture);
+    private static string FormatCount(BigInteger count) => count.ToString("N0", CultureInfo.InvariantCulture);
 
-    private static string Exact(double p) => p.ToString("G15", CultureInfo.InvariantCulture);
+    private static string FormatFullPrecision(double probability) => probability.ToString("G15", CultureInfo.InvariantCulture);
 
-    private static string Short(double value) =>
+    private static string FormatRounded(double value) =>
         value switch
         {
             double.PositiveInfinity => "∞",

@@ -26,9 +26,9 @@ public static class GraphExport
     /// <summary>
     /// The maximum size of a Mermaid graph. Larger graphs are unreadable, and Git hosts time out rendering them.
     /// </summary>
-    public const int MostMermaidEdges = 200;
+    public const int MaxMermaidEdges = 200;
 
-    private const string SinglePoint = "single point of failure";
+    private const string SinglePointLabel = "single point of failure";
 
     /// <summary>Exports the graph of a target.</summary>
     /// <param name="assessment">The analysis result.</param>
@@ -36,8 +36,8 @@ public static class GraphExport
     /// <param name="format">The output format.</param>
     /// <param name="focus">The IDs of the components to start from; empty for all components.</param>
     /// <param name="depth">The number of edges to follow from those components.</param>
-    /// <returns>The text, or null for a Mermaid graph with more than <see cref="MostMermaidEdges"/> edges.</returns>
-    public static string? Text(
+    /// <returns>The text, or null for a Mermaid graph with more than <see cref="MaxMermaidEdges"/> edges.</returns>
+    public static string? Export(
         Assessment assessment,
         DeploymentTarget target,
         GraphFormat format,
@@ -51,60 +51,64 @@ public static class GraphExport
             target,
             map,
             focus.Count == 0
-                ? Enumerable.Range(0, map.Parts.Length)
-                : map.Around(focus.Select(map.PositionOf).OfType<int>(), depth)
+                ? Enumerable.Range(0, map.Components.Length)
+                : map.GetNeighborhood(focus.Select(map.FindIndex).OfType<int>(), depth)
         );
-        return format == GraphFormat.Mermaid && graph.Edges.Length > MostMermaidEdges ? null : Text(graph, format);
+        return format == GraphFormat.Mermaid && graph.Edges.Length > MaxMermaidEdges ? null : Export(graph, format);
     }
 
-    internal static string Text(GraphSlice graph, GraphFormat format)
+    internal static string Export(GraphSlice graph, GraphFormat format)
     {
         string[] lines = format switch
         {
-            GraphFormat.Mermaid => Mermaid(graph),
-            GraphFormat.Dot => Dot(graph),
+            GraphFormat.Mermaid => FormatMermaid(graph),
+            GraphFormat.Dot => FormatDot(graph),
             GraphFormat.Json => [GraphJson.Serialize(graph)],
-            GraphFormat.GraphMl => GraphMl(graph),
-            GraphFormat.Structurizr => Structurizr(graph),
-            _ => Backstage(graph),
+            GraphFormat.GraphMl => FormatGraphMl(graph),
+            GraphFormat.Structurizr => FormatStructurizr(graph),
+            _ => FormatBackstage(graph),
         };
         return string.Concat(lines.Select(line => line + "\n"));
     }
 
-    private static string What(GraphNode node) => Words.Describe(node.Component) + (node.IsSinglePoint ? ", " + SinglePoint : "");
+    private static string DescribeNode(GraphNode node) =>
+        DisplayText.Describe(node.Component) + (node.IsSinglePoint ? ", " + SinglePointLabel : "");
 
-    private static string Need(Strength strength) =>
+    private static string DescribeStrength(DependencyStrength strength) =>
         strength switch
         {
-            Strength.Hard => "needs",
-            Strength.Soft => "runs on without",
+            DependencyStrength.Hard => "needs",
+            DependencyStrength.Soft => "runs on without",
             _ => "may need",
         };
 
     /// <summary>Returns an identifier that has no hyphens and is not a keyword in any of the formats.</summary>
-    private static string Identifier(GraphNode node) =>
+    private static string GetIdentifier(GraphNode node) =>
         "n_" + node.Key.Replace("_", "__", StringComparison.Ordinal).Replace('-', '_');
 
     /// <summary>Escapes text for a double-quoted DOT or YAML string.</summary>
     private static string Escape(string text) =>
-        SafeText.ForXml(text).Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
+        SafeText
+            .MakeSafeForXml(text)
+            .Replace("\\", @"\\", StringComparison.Ordinal)
+            .Replace("\"", "\\\"", StringComparison.Ordinal);
 
-    private static string[] Mermaid(GraphSlice graph)
+    private static string[] FormatMermaid(GraphSlice graph)
     {
         return
         [
             "flowchart LR",
             .. graph.Nodes.Select(node =>
-                $"  {Identifier(node)}[\"{Label(node.Component.Name)}<br>{Label(What(node))}\"]{(node.IsSinglePoint ? ":::spof" : "")}"
+                $"  {GetIdentifier(node)}[\"{EscapeLabel(node.Component.Name)}<br>{EscapeLabel(DescribeNode(node))}\"]{(node.IsSinglePoint ? ":::spof" : "")}"
             ),
             .. graph.Edges.Select(edge =>
-                $"  {Identifier(edge.From)} {edge.Strength switch { Strength.Hard => "-->", Strength.Soft => "-.->", _ => "-. may need .->" }} {Identifier(edge.To)}"
+                $"  {GetIdentifier(edge.From)} {edge.Strength switch { DependencyStrength.Hard => "-->", DependencyStrength.Soft => "-.->", _ => "-. may need .->" }} {GetIdentifier(edge.To)}"
             ),
             "  classDef spof stroke:#b81d35,stroke-width:3px",
         ];
 
         // Mermaid parses a label as both HTML and Markdown, so special characters are written as numeric entities.
-        static string Label(string text) =>
+        static string EscapeLabel(string text) =>
             string.Concat(
                 SafeText
                     .MakeSafe(text)
@@ -117,79 +121,84 @@ public static class GraphExport
             );
     }
 
-    private static string[] Dot(GraphSlice graph) =>
+    private static string[] FormatDot(GraphSlice graph) =>
         [
             $"digraph \"{Escape(graph.Name)}\" {{",
             "  rankdir=LR",
             "  node [shape=box, style=rounded, fontname=\"sans-serif\"]",
             .. graph.Nodes.Select(node =>
-                $"  {Identifier(node)} [label=\"{Escape(node.Component.Name)}\\n{Escape(What(node))}\"{(node.IsSinglePoint ? ", color=\"#b81d35\", penwidth=2" : "")}]"
+                $"  {GetIdentifier(node)} [label=\"{Escape(node.Component.Name)}\\n{Escape(DescribeNode(node))}\"{(node.IsSinglePoint ? ", color=\"#b81d35\", penwidth=2" : "")}]"
             ),
             .. graph.Edges.Select(edge =>
-                $"  {Identifier(edge.From)} -> {Identifier(edge.To)}{edge.Strength switch { Strength.Hard => "", Strength.Soft => " [style=dashed]", _ => " [style=dotted]" }}"
+                $"  {GetIdentifier(edge.From)} -> {GetIdentifier(edge.To)}{edge.Strength switch { DependencyStrength.Hard => "", DependencyStrength.Soft => " [style=dashed]", _ => " [style=dotted]" }}"
             ),
             "}",
         ];
 
-    private static string[] GraphMl(GraphSlice graph)
+    private static string[] FormatGraphMl(GraphSlice graph)
     {
-        XNamespace space = "http://graphml.graphdrawing.org/xmlns";
+        XNamespace xmlNamespace = "http://graphml.graphdrawing.org/xmlns";
         var document = new XElement(
-            space + "graphml",
-            new[] { "label", "id", "kind", "technology", "instances" }.Select(name => Key(name, "node", "string")),
-            Key("singlePoint", "node", "boolean"),
-            Key("strength", "edge", "string"),
+            xmlNamespace + "graphml",
+            new[] { "label", "id", "kind", "technology", "instances" }.Select(name => CreateKeyElement(name, "node", "string")),
+            CreateKeyElement("singlePoint", "node", "boolean"),
+            CreateKeyElement("strength", "edge", "string"),
             new XElement(
-                space + "graph",
+                xmlNamespace + "graph",
                 new XAttribute("edgedefault", "directed"),
                 graph.Nodes.Select(node => new XElement(
-                    space + "node",
+                    xmlNamespace + "node",
                     new XAttribute("id", node.Key),
-                    Data("label", node.Component.Name),
-                    Data("id", node.Component.Id),
-                    Data("kind", Words.Describe(node.Component.Kind)),
-                    Data("technology", node.Component.Technology ?? ""),
-                    Data("instances", $"{node.Component.Instances}"),
-                    Data("singlePoint", node.IsSinglePoint ? "true" : "false")
+                    CreateDataElement("label", node.Component.Name),
+                    CreateDataElement("id", node.Component.Id),
+                    CreateDataElement("kind", DisplayText.Describe(node.Component.Kind)),
+                    CreateDataElement("technology", node.Component.Technology ?? ""),
+                    CreateDataElement("instances", $"{node.Component.Instances}"),
+                    CreateDataElement("singlePoint", node.IsSinglePoint ? "true" : "false")
                 )),
                 graph.Edges.Select(edge => new XElement(
-                    space + "edge",
+                    xmlNamespace + "edge",
                     new XAttribute("source", edge.From.Key),
                     new XAttribute("target", edge.To.Key),
-                    Data("strength", Words.Describe(edge.Strength))
+                    CreateDataElement("strength", DisplayText.Describe(edge.Strength))
                 ))
             )
         );
         return ["""<?xml version="1.0" encoding="utf-8"?>""", document.ToString().ReplaceLineEndings("\n")];
 
-        XElement Key(string name, string owner, string type) =>
+        XElement CreateKeyElement(string name, string owner, string type) =>
             new(
-                space + "key",
+                xmlNamespace + "key",
                 new XAttribute("id", name),
                 new XAttribute("for", owner),
                 new XAttribute("attr.name", name),
                 new XAttribute("attr.type", type)
             );
-        XElement Data(string key, string value) => new(space + "data", new XAttribute("key", key), SafeText.ForXml(value));
+        XElement CreateDataElement(string key, string value) =>
+            new(xmlNamespace + "data", new XAttribute("key", key), SafeText.MakeSafeForXml(value));
     }
 
-    private static string[] Structurizr(GraphSlice graph)
+    private static string[] FormatStructurizr(GraphSlice graph)
     {
-        var isOutside = graph.Nodes.ToLookup(node => node.Component.Kind == ComponentKind.ThirdParty);
-        var names = graph.Nodes.ToLookup(node => Quoted(node.Component.Name), StringComparer.OrdinalIgnoreCase);
+        var nodesByIsThirdParty = graph.Nodes.ToLookup(node => node.Component.Kind == ComponentKind.ThirdParty);
+        var names = graph.Nodes.ToLookup(node => Quote(node.Component.Name), StringComparer.OrdinalIgnoreCase);
         return
         [
-            $"workspace {Quoted(graph.Name)} {{",
+            $"workspace {Quote(graph.Name)} {{",
             "  model {",
-            $"    system = softwareSystem {Quoted(graph.Name)} {{",
-            .. isOutside[false]
+            $"    system = softwareSystem {Quote(graph.Name)} {{",
+            .. nodesByIsThirdParty[false]
                 .Select(node =>
-                    $"      {Identifier(node)} = container {Name(node)} {Quoted(What(node))} {Quoted(node.Component.Technology ?? "")} {Tags(node)}"
+                    $"      {GetIdentifier(node)} = container {GetUniqueName(node)} {Quote(DescribeNode(node))} {Quote(node.Component.Technology ?? "")} {FormatTags(node)}"
                 ),
             "    }",
-            .. isOutside[true]
-                .Select(node => $"    {Identifier(node)} = softwareSystem {Name(node)} {Quoted(What(node))} {Tags(node)}"),
-            .. graph.Edges.Select(edge => $"    {Identifier(edge.From)} -> {Identifier(edge.To)} \"{Need(edge.Strength)}\""),
+            .. nodesByIsThirdParty[true]
+                .Select(node =>
+                    $"    {GetIdentifier(node)} = softwareSystem {GetUniqueName(node)} {Quote(DescribeNode(node))} {FormatTags(node)}"
+                ),
+            .. graph.Edges.Select(edge =>
+                $"    {GetIdentifier(edge.From)} -> {GetIdentifier(edge.To)} \"{DescribeStrength(edge.Strength)}\""
+            ),
             "  }",
             "  views {",
             "    container system {",
@@ -197,7 +206,7 @@ public static class GraphExport
             "      autoLayout lr",
             "    }",
             "    styles {",
-            $"      element \"{SinglePoint}\" {{",
+            $"      element \"{SinglePointLabel}\" {{",
             "        stroke #b81d35",
             "      }",
             "    }",
@@ -206,17 +215,21 @@ public static class GraphExport
         ];
 
         // Structurizr requires unique names, and it expands "${...}" from environment variables.
-        string Name(GraphNode node) => Quoted(names[Quoted(node.Component.Name)].Count() > 1 ? node.Key : node.Component.Name);
-        static string Tags(GraphNode node) =>
-            $"\"{Words.Describe(node.Component.Kind)}{(node.IsSinglePoint ? "," + SinglePoint : "")}\"";
-        static string Quoted(string text) =>
+        string GetUniqueName(GraphNode node) =>
+            Quote(names[Quote(node.Component.Name)].Count() > 1 ? node.Key : node.Component.Name);
+        static string FormatTags(GraphNode node) =>
+            $"\"{DisplayText.Describe(node.Component.Kind)}{(node.IsSinglePoint ? "," + SinglePointLabel : "")}\"";
+        static string Quote(string text) =>
             $"\"{SafeText.MakeSafe(text).Replace('"', '\'').Replace('\\', '/').Replace("${", "$ {", StringComparison.Ordinal)}\"";
     }
 
-    private static string[] Backstage(GraphSlice graph)
+    private static string[] FormatBackstage(GraphSlice graph)
     {
-        var system = GraphSlice.KeyOf(graph.Name);
-        var needs = graph.Edges.ToLookup(edge => edge.From, edge => $"{KindOf(edge.To).ToLowerInvariant()}:{edge.To.Key}");
+        var system = GraphSlice.CreateKey(graph.Name);
+        var dependencies = graph.Edges.ToLookup(
+            edge => edge.From,
+            edge => $"{GetEntityKind(edge.To).ToLowerInvariant()}:{edge.To.Key}"
+        );
         return
         [
             "apiVersion: backstage.io/v1alpha1",
@@ -227,17 +240,17 @@ public static class GraphExport
                 $$"""
                     ---
                     apiVersion: backstage.io/v1alpha1
-                    kind: {{KindOf(node)}}
+                    kind: {{GetEntityKind(node)}}
                     metadata:
                       name: "{{node.Key}}"
                       title: "{{Escape(node.Component.Name)}}"
-                      description: "{{Escape(What(node))}}"
+                      description: "{{Escape(DescribeNode(node))}}"
                       tags: [{{FormatTags(node)}}]
                     spec:
                       type: {{FormatType(node)}}
                       owner: unknown
                       system: "{{system}}"
-                      dependsOn: [{{string.Join(", ", needs[node].Select(name => $"\"{name}\""))}}]
+                      dependsOn: [{{string.Join(", ", dependencies[node].Select(name => $"\"{name}\""))}}]
                     """.ReplaceLineEndings("\n")
             ),
         ];
@@ -246,7 +259,7 @@ public static class GraphExport
         static string FormatType(GraphNode node) =>
             node.Component.Kind == ComponentKind.Workload
                 ? "service\n  lifecycle: production"
-                : Words.Describe(node.Component.Kind);
-        static string KindOf(GraphNode node) => node.Component.Kind == ComponentKind.Workload ? "Component" : "Resource";
+                : DisplayText.Describe(node.Component.Kind);
+        static string GetEntityKind(GraphNode node) => node.Component.Kind == ComponentKind.Workload ? "Component" : "Resource";
     }
 }

@@ -10,20 +10,20 @@ internal sealed record GraphNode(string Key, Component Component, bool IsSingleP
 internal sealed class GraphSlice
 {
     /// <summary>The maximum length of a key without its suffix. Backstage limits names to 63 characters.</summary>
-    private const int LongestKey = 50;
+    private const int MaxKeyLength = 50;
 
     public GraphSlice(Assessment assessment, DeploymentTarget target, ComponentMap map, IEnumerable<int> positions)
     {
         var singlePointIds = assessment
-            .Findings.Where(f => f.TargetId == target.Id && f.StopsAlone)
+            .Findings.Where(f => f.TargetId == target.Id && f.IsCertainSingleFailure)
             .Select(f => f.NodeId)
             .ToHashSet(StringComparer.Ordinal);
         var nodes = new Dictionary<int, GraphNode>();
-        foreach (var sameKey in positions.Order().GroupBy(position => KeyOf(map.Parts[position].Name)))
+        foreach (var sameKey in positions.Order().GroupBy(position => CreateKey(map.Components[position].Name)))
         {
             foreach (var (ordinal, position) in sameKey.Index())
             {
-                var component = map.Parts[position];
+                var component = map.Components[position];
                 var key = ordinal == 0 ? sameKey.Key : $"{sameKey.Key}_{ordinal + 1}";
                 nodes.Add(position, new GraphNode(key, component, singlePointIds.Contains(component.Id)));
             }
@@ -43,13 +43,13 @@ internal sealed class GraphSlice
 
     public GraphNode[] Nodes { get; }
 
-    public (GraphNode From, GraphNode To, Strength Strength)[] Edges { get; }
+    public (GraphNode From, GraphNode To, DependencyStrength Strength)[] Edges { get; }
 
     /// <summary>Converts a name to lowercase ASCII words that are joined by hyphens.</summary>
-    public static string KeyOf(string name)
+    public static string CreateKey(string name)
     {
         var words = string.Concat(
-                name.Take(LongestKey).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')
+                name.Take(MaxKeyLength).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')
             )
             .Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return words.Length > 0 ? string.Join('-', words) : "part";

@@ -20,36 +20,40 @@ public static partial class HtmlReport
     /// <param name="version">The version of the tool.</param>
     public static void Write(TextWriter output, Assessment assessment, string version)
     {
-        var content = new PageContent(assessment, version);
+        var content = new PageDataBuilder(assessment, version);
         var (script, style) = (
-            Resource("simulation.js") + Resource("elements.js") + Resource("map.js") + Resource("page.js"),
-            Resource("page.css")
+            ReadResource("simulation.js") + ReadResource("elements.js") + ReadResource("map.js") + ReadResource("page.js"),
+            ReadResource("page.css")
         );
         output.Write(
-            Slot()
-                .Replace(Resource("page.html"), slot => slot.Groups[1].Value switch
+            GetPlaceholderRegex()
+                .Replace(ReadResource("page.html"), slot => slot.Groups[1].Value switch
                     {
                         "policy" =>
-                            $"default-src 'none'; script-src '{Hash(script)}'; style-src '{Hash(style)}'; img-src data:; base-uri 'none'; form-action 'none'",
+                            $"default-src 'none'; script-src '{ComputeCspHash(script)}'; style-src '{ComputeCspHash(style)}'; img-src data:; base-uri 'none'; form-action 'none'",
                         "name" => WebUtility.HtmlEncode(SafeText.MakeSafe(assessment.System.Name)),
                         "style" => style,
                         "script" => script,
-                        "overview" => Pack(content.Overview(), PageJson.Default.PageTargetArray),
-                        _ => Pack(content.Details(), PageJson.Default.PageDetailsArray),
+                        "overview" => SerializeAndCompress(
+                            content.CreateOverview(),
+                            PageJsonContext.Default.PageTargetOverviewArray
+                        ),
+                        _ => SerializeAndCompress(content.CreateDetails(), PageJsonContext.Default.PageTargetDetailsArray),
                     })
         );
     }
 
     /// <summary>Reads an embedded file of the page. Line endings are normalized to LF, as browsers do before hashing.</summary>
-    internal static string Resource(string name)
+    internal static string ReadResource(string name)
     {
         using var reader = new StreamReader(typeof(HtmlReport).Assembly.GetManifestResourceStream("page/" + name)!);
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 
-    private static string Hash(string text) => "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    private static string ComputeCspHash(string text) =>
+        "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private static string Pack<T>(T data, JsonTypeInfo<T> type)
+    private static string SerializeAndCompress<T>(T data, JsonTypeInfo<T> type)
     {
         using var packed = new MemoryStream();
         using (var deflate = new ZLibStream(packed, CompressionLevel.Optimal))
@@ -61,5 +65,5 @@ public static partial class HtmlReport
     }
 
     [GeneratedRegex(@"\{\{(\w+)\}\}")]
-    private static partial Regex Slot();
+    private static partial Regex GetPlaceholderRegex();
 }

@@ -6,9 +6,9 @@ namespace Spof.Reporting;
 
 /// <summary>
 /// Holds the overview of one target in the HTML report. Each edge is three numbers: the caller's index, the callee's index and
-/// the <see cref="Strength"/>.
+/// the <see cref="DependencyStrength"/>.
 /// </summary>
-internal sealed record PageTarget(
+internal sealed record PageTargetOverview(
     string Name,
     string Headline,
     string Lead,
@@ -16,7 +16,7 @@ internal sealed record PageTarget(
     PageService[] Services,
     int ServiceCount,
     PageUrgentFinding[] Urgent,
-    PagePart[] Parts,
+    PageComponent[] Parts,
     int[] Edges,
     PageDomain[] Domains
 );
@@ -28,7 +28,7 @@ internal sealed record PageFigure(string Label, string Value, string Tab);
 /// Holds a component of the diagram, with the highest severity of its single point of failure findings and the narrowest named
 /// failure domains that it runs in.
 /// </summary>
-internal sealed record PagePart(
+internal sealed record PageComponent(
     string Id,
     string Name,
     string Kind,
@@ -54,8 +54,8 @@ internal sealed record PageRoute(string Name, int[] Components, string[] Depende
 /// Holds the data of one target that is decompressed after the overview is shown. <c>Owners</c> maps the ID of each route to the
 /// index of its program among the components of the diagram.
 /// </summary>
-internal sealed record PageDetails(
-    LossModel Model,
+internal sealed record PageTargetDetails(
+    FailureSimulationModel Model,
     PageRoute[][] Routes,
     string[] ServiceNames,
     Dictionary<string, int> Owners,
@@ -77,27 +77,27 @@ internal sealed record PageFinding(
     string[] Services,
     string Fix,
     string Basis,
-    PageHop[] Chain
+    PageEvidence[] Chain
 );
 
-internal sealed record PageHop(string Layer, string At, string Text, bool IsInferred, string? Whose);
+internal sealed record PageEvidence(string Layer, string At, string Text, bool IsInferred, string? Whose);
 
 /// <summary>Holds a recommended change. <c>Model</c> is set if the page can simulate the change.</summary>
-internal sealed record PageFix(string Id, string Node, string Text, string Caution, string Effect, LossModel? Model);
+internal sealed record PageFix(string Id, string Node, string Text, string Caution, string Effect, FailureSimulationModel? Model);
 
 internal sealed record PageTable(string Title, string Note, string[] Head, string[][] Rows);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    Converters = [typeof(VisibleText)]
+    Converters = [typeof(SanitizingStringConverter)]
 )]
-[JsonSerializable(typeof(PageTarget[]))]
-[JsonSerializable(typeof(PageDetails[]))]
-internal sealed partial class PageJson : JsonSerializerContext
+[JsonSerializable(typeof(PageTargetOverview[]))]
+[JsonSerializable(typeof(PageTargetDetails[]))]
+internal sealed partial class PageJsonContext : JsonSerializerContext
 {
     /// <summary>Sanitizes every string, so that no control or invisible character reaches the page.</summary>
-    internal sealed class VisibleText : JsonConverter<string>
+    internal sealed class SanitizingStringConverter : JsonConverter<string>
     {
         public override string? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
             reader.GetString();

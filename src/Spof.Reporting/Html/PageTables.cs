@@ -1,52 +1,54 @@
 namespace Spof.Reporting;
 
 /// <summary>Builds the tables of the HTML report.</summary>
-internal sealed class PageTables(SystemModel system, DeploymentTarget target, TargetAssessment answer)
+internal sealed class PageTables(SystemModel system, DeploymentTarget target, TargetAssessment targetAssessment)
 {
-    private readonly Dictionary<string, string> _nodes = NamedNode
-        .AllInTarget(target)
+    private readonly Dictionary<string, string> _nodeNamesById = NamedNode
+        .GetAllInTarget(target)
         .DistinctBy(n => n.Id)
         .ToDictionary(n => n.Id, n => n.Name);
     private readonly ServiceMap _services = new(target);
 
     /// <summary>Returns the tables of each tab, by the name of the tab.</summary>
-    public Dictionary<string, PageTable[]> All(List<Finding> findings, string version) =>
+    public Dictionary<string, PageTable[]> CreateTablesByTab(List<Finding> findings, string version) =>
         new()
         {
             ["domains"] =
             [
-                Losses("Hosts, zones and regions", "The failure domains that the scanned files name.", cause =>
-                    cause <= JointCause.Provider
+                CreateFailureTable("Hosts, zones and regions", "The failure domains that the scanned files name.", cause =>
+                    cause <= CommonFailureCause.Provider
                 ),
-                Losses("Third parties", "External services. Each counts as one component.", cause =>
-                    cause == JointCause.ThirdParty
+                CreateFailureTable("Third parties", "External services. Each counts as one component.", cause =>
+                    cause == CommonFailureCause.ThirdParty
                 ),
-                Losses(
+                CreateFailureTable(
                     "Bad deployments",
                     "An image, configuration or secret reaches every instance, so more instances do not help.",
-                    cause => cause == JointCause.BadDeployment
+                    cause => cause == CommonFailureCause.BadDeployment
                 ),
-                Losses("Data loss", "Replicas copy a deletion, so only a backup helps.", cause => cause == JointCause.DataLoss),
+                CreateFailureTable("Data loss", "Replicas copy a deletion, so only a backup helps.", cause =>
+                    cause == CommonFailureCause.DataLoss
+                ),
             ],
-            ["load"] = [Load()],
-            ["budget"] = [Budget()],
+            ["load"] = [CreateLoadTable()],
+            ["budget"] = [CreateDowntimeTable()],
             ["accepted"] =
             [
-                Table(
+                CreateTable(
                     "Accepted risks",
                     "Accepted risks do not fail the gate, but they still count in the downtime estimates.",
-                    RiskList.Head,
-                    new RiskList(findings).Rows
+                    AcceptedRiskList.ColumnHeaders,
+                    new AcceptedRiskList(findings).Rows
                 ),
             ],
             ["coverage"] =
             [
-                Table(
+                CreateTable(
                     "Coverage",
                     "Each unknown lowers the coverage. It never counts as safe.",
                     ["Check", "Result", "Fix"],
-                    SystemChecks
-                        .CheckSystem(system, NextCommands.Default)
+                    DoctorChecks
+                        .CheckSystem(system, FollowUpCommands.Default)
                         .Select(check =>
                             new[]
                             {
@@ -59,7 +61,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
             ],
             ["method"] =
             [
-                Table(
+                CreateTable(
                     "Method",
                     $"spof {version} read the files and ran nothing. A component is down when it has fewer instances than it requires, or when a hard dependency is down. "
                         + "A single point of failure is a minimal cut set of order one; the headline counts those that are certain and at least a warning. "
@@ -67,107 +69,116 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
                     ["Assumed"],
                     system.Assumptions.Select(assumption => new[] { assumption.Text })
                 ),
-                Table(
+                CreateTable(
                     "Figures",
                     "The inputs of the downtime estimates.",
                     ["What", "Availability", "Grade", "Source"],
-                    (answer.Availability?.Figures ?? []).Select(figure =>
-                        new[] { figure.What, Words.Percent(figure.Percent), Words.Describe(figure.Grade), figure.Source }
+                    (targetAssessment.Availability?.Figures ?? []).Select(figure =>
+                        new[]
+                        {
+                            figure.What,
+                            DisplayText.FormatAvailability(figure.Percent),
+                            DisplayText.Describe(figure.Grade),
+                            figure.Source,
+                        }
                     )
                 ),
             ],
         };
 
-    private static PageTable Table(string title, string note, string[] head, IEnumerable<string[]> rows)
+    private static PageTable CreateTable(string title, string note, string[] headers, IEnumerable<string[]> rows)
     {
-        var first = rows.Take(PageContent.MostRows + 1).ToList();
+        var first = rows.Take(PageDataBuilder.MaxRows + 1).ToList();
         return new(
             title,
-            first.Count > PageContent.MostRows
-                ? $"{note} These are the first {PageContent.MostRows}; the JSON result has all of them."
+            first.Count > PageDataBuilder.MaxRows
+                ? $"{note} These are the first {PageDataBuilder.MaxRows}; the JSON result has all of them."
                 : note,
-            head,
-            [.. first.Take(PageContent.MostRows)]
+            headers,
+            [.. first.Take(PageDataBuilder.MaxRows)]
         );
     }
 
-    private static string Share(decimal? share) => share is null ? "" : $"{share * 100:0}%";
+    private static string FormatPercent(decimal? share) => share is null ? "" : $"{share * 100:0}%";
 
-    private string NameOf(string id) => _nodes.GetValueOrDefault(id, id);
+    private string GetNodeName(string id) => _nodeNamesById.GetValueOrDefault(id, id);
 
-    private string EntryPoints(ImmutableArray<string> ids) => _services.Describe(ids);
+    private string DescribeEntryPoints(ImmutableArray<string> ids) => _services.Describe(ids);
 
-    private PageTable Losses(string title, string note, Func<JointCause, bool> isMeant) =>
-        Table(
+    private PageTable CreateFailureTable(string title, string note, Func<CommonFailureCause, bool> includesCause) =>
+        CreateTable(
             title,
             note,
             ["Failure", "Down", "May be down", "Degraded"],
-            answer
-                .JointLosses.Where(loss => isMeant(loss.Cause))
+            targetAssessment
+                .JointLosses.Where(loss => includesCause(loss.Cause))
                 .OrderByDescending(loss => loss.Stops.Length)
                 .Select(loss =>
                     new[]
                     {
                         loss.Name,
-                        EntryPoints(loss.Stops) + (loss.OnlyWrites ? " (writes only)" : ""),
-                        EntryPoints(loss.MayStop),
-                        EntryPoints(loss.Degrades),
+                        DescribeEntryPoints(loss.Stops) + (loss.OnlyWrites ? " (writes only)" : ""),
+                        DescribeEntryPoints(loss.MayStop),
+                        DescribeEntryPoints(loss.Degrades),
                     }
                 )
         );
 
-    private PageTable Load() =>
-        Table(
+    private PageTable CreateLoadTable() =>
+        CreateTable(
             "Load after a failure",
             "The load is known if spof.yml sets a capacity, or an autoscaler has a target.",
             ["Component", "Load today", "Failure", "Load after", "Result"],
-            (answer.Capacity?.Groups ?? [])
+            (targetAssessment.Capacity?.Groups ?? [])
                 .OrderBy(group => group.Margin ?? decimal.MaxValue)
                 .SelectMany(group =>
                     group
                         .Losses.Select(loss =>
                             new[]
                             {
-                                NameOf(group.ComponentId),
-                                Share(group.Utilisation),
-                                $"one {Words.Describe(loss.Class)}: {loss.Lost} of {group.Instances}",
-                                Share(loss.Utilisation),
+                                GetNodeName(group.ComponentId),
+                                FormatPercent(group.Utilisation),
+                                $"one {DisplayText.Describe(loss.Class)}: {loss.Lost} of {group.Instances}",
+                                FormatPercent(loss.Utilisation),
                                 loss.Verdict switch
                                 {
-                                    LoadVerdict.NoneLeft => "none is left",
-                                    LoadVerdict.Unknown => "unknown: " + loss.Reason,
-                                    var verdict => Words.Describe(verdict),
+                                    LoadOutcome.NoneLeft => "none is left",
+                                    LoadOutcome.Unknown => "unknown: " + loss.Reason,
+                                    var verdict => DisplayText.Describe(verdict),
                                 },
                             }
                         )
-                        .DefaultIfEmpty([NameOf(group.ComponentId), "", "", "", "unknown: " + group.UnknownReason])
+                        .DefaultIfEmpty([GetNodeName(group.ComponentId), "", "", "", "unknown: " + group.UnknownReason])
                 )
         );
 
     private IEnumerable<ServiceEstimate> GetWorstEstimates() =>
-        answer.Availability is { } availability ? WorstEstimates.Find(target, availability) : [];
+        targetAssessment.Availability is { } availability ? WorstCaseAvailability.EstimateByService(target, availability) : [];
 
-    private PageTable Budget() =>
-        Table(
+    private PageTable CreateDowntimeTable() =>
+        CreateTable(
             "Downtime",
             "An estimate for the worst route of each service, from the figures on the Method tab. It excludes bad deployments, operator errors and overload.",
             ["Service", "Downtime a year", "Allowed by the SLO", "Main causes"],
             from service in GetWorstEstimates()
             from estimate in service.Modes
-            group estimate by (service.Name, estimate.Percent, Wanted: service.EntryPoint.TargetOf(estimate.Mode)) into same
+            group estimate by (service.Name, estimate.Percent, Wanted: service.EntryPoint.GetSlo(estimate.Mode)) into same
             let first = same.First()
             select new[]
             {
-                same.Key.Name + (same.Count() > 1 ? "" : $" ({Words.Describe(first.Mode)})"),
+                same.Key.Name + (same.Count() > 1 ? "" : $" ({DisplayText.Describe(first.Mode)})"),
                 FormatEstimatedDowntime(first),
                 FormatAllowedDowntime(same.Key.Wanted, first.Percent),
-                string.Join(", ", first.Shares.Take(3).Select(share => $"{NameOf(share.NodeId)} {share.Criticality * 100:0}%")),
+                string.Join(
+                    ", ",
+                    first.Shares.Take(3).Select(share => $"{GetNodeName(share.NodeId)} {share.Criticality * 100:0}%")
+                ),
             }
         );
 
     private static string FormatEstimatedDowntime(EntryPointAvailability estimate) =>
         estimate.Percent is { } percent
-            ? Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), estimate.IsStated)
+            ? DowntimeFormatter.Format(EntryPointAvailability.GetDowntimeMinutesPerYear(percent), estimate.IsStated)
             : "unknown: " + estimate.WhyNotExact;
 
     private static string FormatAllowedDowntime(double? sloPercent, double? estimatedPercent)
@@ -177,6 +188,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
             return "";
         }
 
-        return Downtime.Exact(EntryPointAvailability.MinutesPerYear(slo)) + (estimatedPercent < slo ? ", missed" : "");
+        return DowntimeFormatter.FormatExact(EntryPointAvailability.GetDowntimeMinutesPerYear(slo))
+            + (estimatedPercent < slo ? ", missed" : "");
     }
 }

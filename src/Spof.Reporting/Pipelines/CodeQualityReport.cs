@@ -7,14 +7,14 @@ public static class CodeQualityReport
 {
     public static void Write(Stream stream, Assessment assessment, RunContext run)
     {
-        var critical = assessment
-            .System.JudgedTargets.SelectMany(t => t.EntryPoints.Where(e => e.Tier == 0), (t, e) => ((string?)t.Id, e.Id))
+        var criticalEntryPoints = assessment
+            .System.AnalyzedTargets.SelectMany(t => t.EntryPoints.Where(e => e.Tier == 0), (t, e) => ((string?)t.Id, e.Id))
             .ToHashSet();
         using var json = new Utf8JsonWriter(stream, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         json.WriteStartArray();
-        foreach (var finding in assessment.OpenFindings.DistinctBy(f => f.Fingerprint))
+        foreach (var finding in assessment.UnacceptedFindings.DistinctBy(f => f.Fingerprint))
         {
-            var at = run.PlaceOf(finding);
+            var at = run.GetLocation(finding);
             json.WriteStartObject();
             json.WriteString("description", SafeText.MakeSafe(finding.Message, 1000));
             json.WriteString("check_name", finding.RuleId);
@@ -23,7 +23,7 @@ public static class CodeQualityReport
                 "severity",
                 finding.Level switch
                 {
-                    FindingLevel.Error => finding.Stops.Any(id => critical.Contains((finding.TargetId, id)))
+                    FindingLevel.Error => finding.Stops.Any(id => criticalEntryPoints.Contains((finding.TargetId, id)))
                         ? "blocker"
                         : "critical",
                     FindingLevel.Warning => "major",

@@ -20,11 +20,11 @@ public static class FindingCsv
             "until",
             "fingerprint"
         );
-        foreach (var finding in assessment.JudgedFindings)
+        foreach (var finding in assessment.AnalyzedFindings)
         {
-            var (at, taken) = (run.PlaceOf(finding), finding.Acceptance);
+            var (at, acceptance) = (run.GetLocation(finding), finding.Acceptance);
             output.WriteRow(
-                SarifText.LevelOf(finding.Level),
+                SarifText.FormatSeverity(finding.Level),
                 finding.RuleId,
                 finding.NodeName,
                 string.Join("; ", finding.Services.Select(service => service.Describe())),
@@ -33,9 +33,9 @@ public static class FindingCsv
                 at.Path,
                 $"{at.Line}",
                 finding.TargetId,
-                Words.StateOf(finding, assessment) ?? "open",
-                taken?.Owner,
-                $"{taken?.Until:O}",
+                DisplayText.GetFindingState(finding, assessment) ?? "open",
+                acceptance?.Owner,
+                $"{acceptance?.Until:O}",
                 finding.Fingerprint
             );
         }

@@ -11,14 +11,15 @@ public static class JUnitReport
 {
     public static void Write(TextWriter output, Assessment assessment, RunContext run)
     {
-        var gateFailure = run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", ForXml(run.Gate ?? "")));
+        var gateFailure =
+            run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", MakeSafeForXml(run.Gate ?? "")));
         XElement[] cases =
         [
-            Case("spof", "gate", gateFailure),
-            .. from finding in assessment.JudgedFindings.OrderBy(f => f.IsAccepted || f.IsInBaseline)
+            CreateTestCase("spof", "gate", gateFailure),
+            .. from finding in assessment.AnalyzedFindings.OrderBy(f => f.IsAccepted || f.IsInBaseline)
             from subject in finding.Services.Select(service => service.Name).DefaultIfEmpty(finding.NodeName)
             group finding by (finding.RuleId, finding.TargetId, subject) into same
-            select Case($"{same.Key.RuleId}.{same.Key.TargetId ?? "code"}", same.Key.subject, CreateOutcome(same, run)),
+            select CreateTestCase($"{same.Key.RuleId}.{same.Key.TargetId ?? "code"}", same.Key.subject, CreateOutcome(same, run)),
         ];
         output.WriteLine("""<?xml version="1.0" encoding="utf-8"?>""");
         output.WriteLine(
@@ -26,7 +27,7 @@ public static class JUnitReport
                 "testsuites",
                 new XElement(
                     "testsuite",
-                    new XAttribute("name", ForXml(assessment.System.Name)),
+                    new XAttribute("name", MakeSafeForXml(assessment.System.Name)),
                     new XAttribute("tests", cases.Length),
                     new XAttribute("failures", cases.Elements("failure").Count()),
                     new XAttribute("errors", 0),
@@ -46,11 +47,16 @@ public static class JUnitReport
             && findings.Any(f => f is { IsAccepted: false, IsInBaseline: false } && f.Level >= run.FailOn);
         return new XElement(
             failsGate ? "failure" : "skipped",
-            new XAttribute("message", ForXml(findings.First().Message)),
-            string.Join('\n', findings.Take(20).Select(f => ForXml($"{run.PlaceOf(f)}: {f.Message} {f.Fix}")))
+            new XAttribute("message", MakeSafeForXml(findings.First().Message)),
+            string.Join('\n', findings.Take(20).Select(f => MakeSafeForXml($"{run.GetLocation(f)}: {f.Message} {f.Fix}")))
         );
     }
 
-    private static XElement Case(string group, string name, XElement? outcome) =>
-        new("testcase", new XAttribute("classname", ForXml(group)), new XAttribute("name", ForXml(name)), outcome);
+    private static XElement CreateTestCase(string className, string name, XElement? outcome) =>
+        new(
+            "testcase",
+            new XAttribute("classname", MakeSafeForXml(className)),
+            new XAttribute("name", MakeSafeForXml(name)),
+            outcome
+        );
 }

@@ -6,27 +6,29 @@ namespace Spof.Reporting;
 /// <summary>Provides the rule documentation pages, which are embedded at build time.</summary>
 public static class RuleBook
 {
-    private const string Prefix = "rules/";
+    private const string ResourcePrefix = "rules/";
 
     private static readonly Lazy<ImmutableSortedDictionary<string, RulePage>> Pages = new(Load);
 
     /// <summary>The URL of the project's public repository.</summary>
-    public static string Home => PublicAddress.Repository;
+    public static string RepositoryUrl => ProjectUrls.Repository;
 
     public static IEnumerable<RulePage> All => Pages.Value.Values;
 
     public static RulePage? Find(string ruleId) => Pages.Value.GetValueOrDefault(ruleId.ToUpperInvariant());
 
-    public static string HelpLink(string ruleId) => PublicAddress.OfRule(ruleId);
+    public static string GetHelpLink(string ruleId) => ProjectUrls.GetRuleHelpUrl(ruleId);
 
     private static ImmutableSortedDictionary<string, RulePage> Load()
     {
         var assembly = Assembly.GetExecutingAssembly();
         var pages = ImmutableSortedDictionary.CreateBuilder<string, RulePage>(StringComparer.Ordinal);
-        foreach (var name in assembly.GetManifestResourceNames().Where(n => n.StartsWith(Prefix, StringComparison.Ordinal)))
+        foreach (
+            var name in assembly.GetManifestResourceNames().Where(n => n.StartsWith(ResourcePrefix, StringComparison.Ordinal))
+        )
         {
             using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
-            var id = Path.GetFileNameWithoutExtension(name[Prefix.Length..]);
+            var id = Path.GetFileNameWithoutExtension(name[ResourcePrefix.Length..]);
             pages[id] = RulePage.Parse(id, reader.ReadToEnd());
         }
 

@@ -25,6 +25,6 @@ public static class RuleJson
             ["category"] = page.Category,
             ["severity"] = page.DefaultSeverity,
             ["hasCodeFix"] = page.HasCodeFix,
-            ["helpUri"] = RuleBook.HelpLink(page.Id),
+            ["helpUri"] = RuleBook.GetHelpLink(page.Id),
         };
 }

@@ -6,19 +6,19 @@ public static class RuleList
     private const string VariableSeverity = "depends on impact";
 
     /// <summary>Writes the ID, default severity and title of each rule, grouped by category.</summary>
-    public static void Write(TextWriter output, IEnumerable<RulePage> pages, Screen screen)
+    public static void Write(TextWriter output, IEnumerable<RulePage> pages, TerminalStyle screen)
     {
         foreach (var category in pages.GroupBy(page => page.Category))
         {
-            output.WriteLine(screen.Bold(category.Key));
+            output.WriteLine(screen.FormatBold(category.Key));
             var width = category.Max(page => (page.DefaultSeverity ?? VariableSeverity).Length);
             foreach (var page in category)
             {
                 var head = $"  {page.Id}  {(page.DefaultSeverity ?? VariableSeverity).PadRight(width)}  ";
-                output.WriteFilled(
+                output.WriteWithHangingIndent(
                     head,
                     page.Title.Replace("`", "", StringComparison.Ordinal),
-                    Math.Min(screen.Width, RulePageText.MaxWidth)
+                    Math.Min(screen.Width, RulePageRenderer.MaxWidth)
                 );
             }
 

@@ -19,7 +19,7 @@ internal static class LineHashes
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);
         var window = new char[BlockSize];
         var startsLine = new bool[BlockSize];
-        var dropped = Power();
+        var droppedCharWeight = ComputeDroppedCharWeight();
         var hash = 0L;
         var index = 0;
         var atLineStart = true;
@@ -33,27 +33,27 @@ internal static class LineHashes
             }
 
             afterReturn = c == '\r';
-            Process(afterReturn ? '\n' : c);
+            ProcessCharacter(afterReturn ? '\n' : c);
         }
 
-        Process(EndOfFile);
+        ProcessCharacter(EndOfFile);
         for (var i = 0; i < BlockSize; i++)
         {
-            Output();
-            Update('\0');
+            EmitLineHash();
+            UpdateHash('\0');
         }
 
         return hashes;
 
-        void Process(char c)
+        void ProcessCharacter(char c)
         {
-            Output();
+            EmitLineHash();
             startsLine[index] = atLineStart;
             atLineStart = c == '\n';
-            Update(c);
+            UpdateHash(c);
         }
 
-        void Output()
+        void EmitLineHash()
         {
             if (startsLine[index])
             {
@@ -64,15 +64,15 @@ internal static class LineHashes
             }
         }
 
-        void Update(char c)
+        void UpdateHash(char c)
         {
-            hash = unchecked((Multiplier * hash) + c - (dropped * window[index]));
+            hash = unchecked((Multiplier * hash) + c - (droppedCharWeight * window[index]));
             window[index] = c;
             index = (index + 1) % BlockSize;
         }
     }
 
-    private static long Power()
+    private static long ComputeDroppedCharWeight()
     {
         var power = 1L;
         for (var i = 0; i < BlockSize; i++)

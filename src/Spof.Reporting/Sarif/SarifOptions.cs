@@ -20,5 +20,5 @@ public sealed record SarifOptions(
     /// True to emit a separate rule for each single point of failure, such as <c>SPOF7001/orders-db</c>. Code scanning takes the
     /// title of an alert from its rule.
     /// </summary>
-    public bool TitlesByFinding { get; init; }
+    public bool HasRulePerFinding { get; init; }
 }

@@ -14,16 +14,16 @@ public sealed class SarifReport
     private readonly SarifOptions _options;
     private readonly Finding[] _results;
     private readonly IGrouping<string, Finding>[] _rules;
-    private readonly SarifPlaces _places;
+    private readonly SarifLocationWriter _locationWriter;
 
     private SarifReport(Utf8JsonWriter json, Assessment assessment, SarifOptions options)
     {
         _json = json;
         _assessment = assessment;
         _options = options;
-        _results = [.. assessment.OpenFindings];
-        _rules = [.. _results.Take(options.MaxResults).GroupBy(RuleOf).OrderBy(r => r.Key, StringComparer.Ordinal)];
-        _places = new SarifPlaces(json, options);
+        _results = [.. assessment.UnacceptedFindings];
+        _rules = [.. _results.Take(options.MaxResults).GroupBy(GetSarifRuleId).OrderBy(r => r.Key, StringComparer.Ordinal)];
+        _locationWriter = new SarifLocationWriter(json, options);
     }
 
     public static void Write(Stream stream, Assessment assessment, SarifOptions options)
@@ -45,16 +45,16 @@ public sealed class SarifReport
         _json.WriteString("id", "spof/system/");
         _json.WriteEndObject();
         _json.WriteStartObject("originalUriBaseIds");
-        _json.WriteStartObject(SarifPlaces.Root);
+        _json.WriteStartObject(SarifLocationWriter.RootUriBaseId);
         _json.WriteMessage("description", "The root of the scanned repository.");
         _json.WriteEndObject();
         _json.WriteEndObject();
         _json.WriteString("columnKind", "utf16CodeUnits");
         _json.WriteStartArray("results");
-        var writer = new SarifResults(_json, _places);
+        var writer = new SarifResultWriter(_json, _locationWriter);
         foreach (var finding in _results.Take(_options.MaxResults))
         {
-            var rule = RuleOf(finding);
+            var rule = GetSarifRuleId(finding);
             writer.Write(finding, rule, Array.FindIndex(_rules, r => r.Key == rule), GetBaselineState(finding));
         }
 
@@ -75,9 +75,9 @@ public sealed class SarifReport
         return finding.IsInBaseline ? "unchanged" : "new";
     }
 
-    private string RuleOf(Finding finding) =>
-        _options.TitlesByFinding && finding.StopsAlone
-            ? $"{finding.RuleId}/{GraphSlice.KeyOf(finding.NodeName)}"
+    private string GetSarifRuleId(Finding finding) =>
+        _options.HasRulePerFinding && finding.IsCertainSingleFailure
+            ? $"{finding.RuleId}/{GraphSlice.CreateKey(finding.NodeName)}"
             : finding.RuleId;
 
     private void WriteTool()
@@ -88,7 +88,7 @@ public sealed class SarifReport
         _json.WriteString("fullName", $"SpofAnalyzers {_options.ToolVersion}");
         _json.WriteString("organization", "SpofAnalyzers");
         _json.WriteString("semanticVersion", _options.ToolVersion);
-        _json.WriteString("informationUri", RuleBook.Home);
+        _json.WriteString("informationUri", RuleBook.RepositoryUrl);
         _json.WriteStartArray("rules");
         foreach (var rule in _rules)
         {
@@ -105,13 +105,16 @@ public sealed class SarifReport
         var id = rule.First().RuleId;
         var page = RuleBook.Find(id);
         var title = page?.Title ?? id;
-        var level = LevelOf(rule.Max(r => r.Level));
+        var level = FormatSeverity(rule.Max(r => r.Level));
         _json.WriteStartObject();
         _json.WriteString("id", rule.Key);
-        _json.WriteString("name", PascalCase(title + rule.Key[id.Length..]));
-        _json.WriteMessage("shortDescription", Cut(Sentence(rule.Key == id ? title : ImpactText.GetTitle(rule.First()))));
-        _json.WriteMessage("fullDescription", Cut(Sentence(page?.Summary ?? title)));
-        _json.WriteString("helpUri", RuleBook.HelpLink(id));
+        _json.WriteString("name", ToPascalCase(title + rule.Key[id.Length..]));
+        _json.WriteMessage(
+            "shortDescription",
+            Truncate(EnsureTrailingPeriod(rule.Key == id ? title : ImpactText.GetTitle(rule.First())))
+        );
+        _json.WriteMessage("fullDescription", Truncate(EnsureTrailingPeriod(page?.Summary ?? title)));
+        _json.WriteString("helpUri", RuleBook.GetHelpLink(id));
         _json.WriteStartObject("help");
         _json.WriteString("text", page?.Markdown ?? title);
         _json.WriteString("markdown", page?.Markdown ?? title);
@@ -120,7 +123,7 @@ public sealed class SarifReport
         _json.WriteString("level", level);
         _json.WriteEndObject();
         _json.WriteStartObject("properties");
-        _json.WriteString("precision", PrecisionOf(rule.Min(r => r.Confidence)));
+        _json.WriteString("precision", FormatPrecision(rule.Min(r => r.Confidence)));
         _json.WriteString("problem.severity", level == "note" ? "recommendation" : level);
         _json.WriteStartArray("tags");
         _json.WriteStringValue("reliability");
@@ -142,35 +145,35 @@ public sealed class SarifReport
         {
             WriteNotification(
                 "warning",
-                $"{Phrases.Count(_results.Length - _options.MaxResults, "result", "results")} of the lowest rank left out; the limit is {_options.MaxResults}.",
+                $"{Phrases.FormatCount(_results.Length - _options.MaxResults, "result", "results")} of the lowest rank left out; the limit is {_options.MaxResults}.",
                 null
             );
         }
 
         foreach (var gap in _assessment.System.Gaps.Take(_options.MaxResults))
         {
-            WriteNotification(gap.Kind == GapKind.Note ? "note" : "warning", Sentence(gap.Reason), gap.At);
+            WriteNotification(gap.Kind == GapKind.Note ? "note" : "warning", EnsureTrailingPeriod(gap.Reason), gap.At);
         }
 
         foreach (var remark in _assessment.System.Remarks.Take(_options.MaxResults))
         {
-            WriteNotification(remark.IsError ? "warning" : "note", Sentence(remark.Text), remark.At);
+            WriteNotification(remark.IsError ? "warning" : "note", EnsureTrailingPeriod(remark.Text), remark.At);
         }
 
         _json.WriteEndArray();
-        WriteLoad();
+        WriteLoadSummary();
         _json.WriteEndObject();
         _json.WriteEndArray();
     }
 
     /// <summary>Writes how much of the code was loaded, so that a clean result is not mistaken for a complete one.</summary>
-    private void WriteLoad()
+    private void WriteLoadSummary()
     {
         var system = _assessment.System;
         var load = LoadSummary.FromProjects(system.Projects);
         _json.WriteStartObject("properties");
         WriteCounts("projectsByLoader", load.ProjectsByLoader);
-        WriteCounts("readFromSourceBecause", load.ReadFromSourceBecause);
+        WriteCounts("readFromSourceBecause", load.SourceFallbacksByReason);
         _json.WriteNumber("files", load.Files);
         _json.WriteNumber("packagesMissing", load.PackagesMissing);
         _json.WriteNumber("packagesStubbed", load.PackagesStubbed);
@@ -202,7 +205,7 @@ public sealed class SarifReport
         {
             _json.WriteStartArray("locations");
             _json.WriteStartObject();
-            _places.Write(at, null);
+            _locationWriter.Write(at, null);
             _json.WriteEndObject();
             _json.WriteEndArray();
         }
@@ -210,9 +213,9 @@ public sealed class SarifReport
         _json.WriteEndObject();
     }
 
-    private static string Cut(string text) => text.Length <= 1024 ? text : text[..1023] + "…";
+    private static string Truncate(string text) => text.Length <= 1024 ? text : text[..1023] + "…";
 
-    private static string PascalCase(string title) =>
+    private static string ToPascalCase(string title) =>
         string.Concat(
             title
                 .Split([' ', '-', ',', '(', ')', ':', '\'', '/', '.'], StringSplitOptions.RemoveEmptyEntries)

@@ -12,7 +12,7 @@ internal static class SarifText
         json.WriteEndObject();
     }
 
-    public static string Sentence(string text) => text.EndsWith('.') ? text : text + ".";
+    public static string EnsureTrailingPeriod(string text) => text.EndsWith('.') ? text : text + ".";
 
     /// <summary>Escapes brackets and backslashes, so that scanned text cannot create links in a SARIF message.</summary>
     public static string Escape(string text) =>
@@ -22,7 +22,7 @@ internal static class SarifText
             .Replace("[", "\\[", StringComparison.Ordinal)
             .Replace("]", "\\]", StringComparison.Ordinal);
 
-    public static string LevelOf(FindingLevel level) =>
+    public static string FormatSeverity(FindingLevel level) =>
         level switch
         {
             FindingLevel.Error => "error",
@@ -30,7 +30,7 @@ internal static class SarifText
             _ => "note",
         };
 
-    public static string PrecisionOf(Confidence confidence) =>
+    public static string FormatPrecision(Confidence confidence) =>
         confidence switch
         {
             Confidence.VeryHigh => "very-high",

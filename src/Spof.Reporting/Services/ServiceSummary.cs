@@ -16,7 +16,7 @@ internal enum ServiceHealth
 /// <summary>A part of a <see cref="ServiceSummary"/>, such as "requires" with "postgres" and "redis".</summary>
 internal sealed record SummaryClause(string Label, IReadOnlyList<string> Names)
 {
-    public string Format(int mostNames) => Names.Count == 0 ? Label : $"{Label} {Phrases.List(Names, mostNames)}";
+    public string Format(int maxNames) => Names.Count == 0 ? Label : $"{Label} {Phrases.FormatList(Names, maxNames)}";
 }
 
 /// <summary>One row of the table of services, which the terminal and the HTML report share.</summary>
@@ -26,15 +26,15 @@ internal sealed record SummaryClause(string Label, IReadOnlyList<string> Names)
 /// <param name="Clauses">The descriptions of its dependencies, the most important first. There is at least one.</param>
 internal sealed record ServiceSummary(Service Service, string Size, ServiceHealth Health, IReadOnlyList<SummaryClause> Clauses)
 {
-    private const int MostNames = 6;
+    private const int MaxNamesPerClause = 6;
 
     /// <summary>Returns as many clauses and names as fit into the width. The first clause is always included.</summary>
     public string Format(int width)
     {
-        var text = Phrases.Fit(width, MostNames, Clauses[0].Format);
+        var text = Phrases.FormatToFit(width, MaxNamesPerClause, Clauses[0].Format);
         foreach (var clause in Clauses.Skip(1))
         {
-            var longer = Phrases.Fit(width, MostNames, most => $"{text}; {clause.Format(most)}");
+            var longer = Phrases.FormatToFit(width, MaxNamesPerClause, most => $"{text}; {clause.Format(most)}");
             if (longer.Length > width)
             {
                 break;

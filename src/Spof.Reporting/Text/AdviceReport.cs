@@ -8,19 +8,25 @@ namespace Spof.Reporting;
 /// <param name="unit">The name of the unit of the costs.</param>
 /// <param name="commands">The builder of the suggested follow-up commands.</param>
 /// <param name="screen">The width and color support of the terminal.</param>
-public sealed class AdviceReport(TextWriter output, DeploymentTarget target, string unit, NextCommands commands, Screen screen)
+public sealed class AdviceReport(
+    TextWriter output,
+    DeploymentTarget target,
+    string unit,
+    FollowUpCommands commands,
+    TerminalStyle screen
+)
 {
     private readonly Dictionary<string, string> _names = NamedNode
-        .AllInTarget(target)
+        .GetAllInTarget(target)
         .DistinctBy(n => n.Id)
         .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
-    private readonly EffectText _effects = new(target);
+    private readonly ChangeEffectText _effects = new(target);
 
     /// <summary>Writes the recommended changes, followed by the plan if there is one.</summary>
     /// <param name="advice">All changes, best first.</param>
-    /// <param name="most">The maximum number of changes to list.</param>
+    /// <param name="maxChanges">The maximum number of changes to list.</param>
     /// <param name="plan">The changes to make within a budget; null if no budget was specified.</param>
-    public void Write(IReadOnlyCollection<Advice> advice, int most, AdvicePlan? plan)
+    public void Write(IReadOnlyCollection<Advice> advice, int maxChanges, AdvicePlan? plan)
     {
         if (advice.Count == 0)
         {
@@ -29,30 +35,30 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
             return;
         }
 
-        output.WriteFilled(
+        output.WriteWithHangingIndent(
             "",
-            $"Target {target.Id}: {Phrases.Count(advice.Count, "fix", "fixes")}, the most urgent first.",
+            $"Target {target.Id}: {Phrases.FormatCount(advice.Count, "fix", "fixes")}, the most urgent first.",
             screen.Width
         );
-        output.WriteFilled("", $"Costs are in {unit}.", screen.Width);
+        output.WriteWithHangingIndent("", $"Costs are in {unit}.", screen.Width);
         output.WriteLine();
-        var place = 0;
-        foreach (var one in advice.Take(most))
+        var number = 0;
+        foreach (var change in advice.Take(maxChanges))
         {
-            output.WriteFilled($"{++place, 2}. ", $"{_effects.GetName(one.NodeId)}: {one.Text}", screen.Width);
-            if (!one.Services.IsEmpty)
+            output.WriteWithHangingIndent($"{++number, 2}. ", $"{_effects.GetName(change.NodeId)}: {change.Text}", screen.Width);
+            if (!change.Services.IsEmpty)
             {
-                output.WriteWrapped("protects  ", ImpactText.List(one.Services, most: 6));
+                output.WriteWrapped("protects  ", ImpactText.ListServices(change.Services, maxItems: 6));
             }
 
-            WriteEffect(one.Effect);
-            if (one.Caution.Length > 0)
+            WriteEffect(change.Effect);
+            if (change.Caution.Length > 0)
             {
-                output.WriteWrapped("caveat    ", one.Caution);
+                output.WriteWrapped("caveat    ", change.Caution);
             }
 
             output.WriteLine(
-                $"{WrappedText.Indent}try       {screen.Faint(SafeText.MakeSafe(commands.Fail(NameOf(one), one.Id), 2000))}"
+                $"{WrappedText.Indent}try       {screen.FormatFaint(SafeText.MakeSafe(commands.FormatFailCommand(GetUniqueNodeName(change), change.Id), 2000))}"
             );
             output.WriteLine();
         }
@@ -64,15 +70,15 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
     }
 
     /// <summary>Returns the name of the node to change, or its ID if the name is ambiguous.</summary>
-    private string NameOf(Advice advice) =>
+    private string GetUniqueNodeName(Advice advice) =>
         _names.GetValueOrDefault(advice.NodeId) is { } name && _names.Values.Count(n => n == name) == 1 ? name : advice.NodeId;
 
     private void Write(AdvicePlan plan)
     {
         output.WriteLine(
             plan.Chosen.IsEmpty
-                ? $"With a budget of {Number(plan.Budget)}: no change is possible."
-                : $"With a budget of {Number(plan.Budget)}: {Phrases.Count(plan.Chosen.Length, "change", "changes")}."
+                ? $"With a budget of {FormatNumber(plan.Budget)}: no change is possible."
+                : $"With a budget of {FormatNumber(plan.Budget)}: {Phrases.FormatCount(plan.Chosen.Length, "change", "changes")}."
         );
         foreach (var id in plan.Chosen)
         {
@@ -89,24 +95,24 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
 
     private void WriteEffect(ChangeEffect effect)
     {
-        output.WriteWrapped("resolves  ", Phrases.List(effect.Removes.Select(_effects.GetName)));
+        output.WriteWrapped("resolves  ", Phrases.FormatList(effect.Removes.Select(_effects.GetName)));
         if (!effect.Gains.IsEmpty)
         {
             output.WriteWrapped("saves     ", _effects.DescribeSavings(effect, 3));
         }
 
-        output.WriteWrapped("costs     ", Number(effect.Cost));
+        output.WriteWrapped("costs     ", FormatNumber(effect.Cost));
         if (!effect.LeavesPairs.IsEmpty)
         {
             output.WriteWrapped(
                 "remaining ",
-                $"{Phrases.Count(effect.LeavesPairs.Length, "double failure", "double failures")}: {Phrases.List(effect.LeavesPairs.Select(p => Pair(p)), 3)}"
+                $"{Phrases.FormatCount(effect.LeavesPairs.Length, "double failure", "double failures")}: {Phrases.FormatList(effect.LeavesPairs.Select(p => DescribeDoubleFailure(p)), 3)}"
             );
         }
     }
 
-    private static string Pair(IReadOnlyList<string> pair) =>
+    private static string DescribeDoubleFailure(IReadOnlyList<string> pair) =>
         pair[0] == pair[1] ? $"two instances of '{pair[0]}'" : $"'{pair[0]}' with '{pair[1]}'";
 
-    private static string Number(double number) => number.ToString("0.##", CultureInfo.InvariantCulture);
+    private static string FormatNumber(double number) => number.ToString("0.##", CultureInfo.InvariantCulture);
 }

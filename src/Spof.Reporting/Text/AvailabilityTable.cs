@@ -1,15 +1,15 @@
 namespace Spof.Reporting;
 
 /// <summary>Writes the estimated availability of each service. Detailed output also lists the underlying figures.</summary>
-internal sealed class AvailabilityTable(TextWriter output, Assessment assessment, TextDetail detail, NextCommands commands)
+internal sealed class AvailabilityTable(TextWriter output, Assessment assessment, TextDetail detail, FollowUpCommands commands)
 {
-    private const int EntryPointsShown = 10;
+    private const int MaxServicesShown = 10;
     private const int NameWidth = 24;
 
     public void Write()
     {
         var targets = assessment
-            .System.JudgedTargets.Join(
+            .System.AnalyzedTargets.Join(
                 assessment.Targets,
                 t => t.Id,
                 a => a.TargetId,
@@ -17,38 +17,38 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             )
             .Where(t => t.Answer?.EntryPoints.Any(e => e.Percent is not null || e.HighestPercent is not null) == true)
             .ToArray();
-        foreach (var (target, answer) in targets)
+        foreach (var (target, availability) in targets)
         {
-            Write(target, answer!, targets.Length > 1);
+            Write(target, availability!, targets.Length > 1);
         }
     }
 
-    private void Write(DeploymentTarget target, AvailabilityAssessment answer, bool isNamed)
+    private void Write(DeploymentTarget target, AvailabilityAssessment availability, bool showsTargetId)
     {
         var isDetailed = detail >= TextDetail.Detailed;
         output.WriteLine(
-            $"Availability{(isNamed ? " in " + SafeText.MakeSafe(target.Id) : "")}, estimated for the worst route of each service (component failures only)"
+            $"Availability{(showsTargetId ? " in " + SafeText.MakeSafe(target.Id) : "")}, estimated for the worst route of each service (component failures only)"
         );
-        var rows = WorstEstimates.Find(target, answer);
-        foreach (var row in rows.Take(isDetailed ? int.MaxValue : EntryPointsShown))
+        var rows = WorstCaseAvailability.EstimateByService(target, availability);
+        foreach (var row in rows.Take(isDetailed ? int.MaxValue : MaxServicesShown))
         {
-            foreach (var estimate in Rows(row.Modes, isDetailed))
+            foreach (var estimate in SelectEstimates(row.Modes, isDetailed))
             {
                 WriteRow(target, row, estimate);
             }
         }
 
-        if (!isDetailed && rows.Length > EntryPointsShown)
+        if (!isDetailed && rows.Length > MaxServicesShown)
         {
-            output.WriteLine($"  and {rows.Length - EntryPointsShown} more");
+            output.WriteLine($"  and {rows.Length - MaxServicesShown} more");
         }
 
-        WriteFigures(answer);
+        WriteFigures(availability);
         output.WriteLine();
     }
 
     /// <summary>Selects the worse of the read and write estimates. Detailed output gets both if they differ.</summary>
-    private static IEnumerable<(EntryPointAvailability Estimate, bool IsOneOfTwo)> Rows(
+    private static IEnumerable<(EntryPointAvailability Estimate, bool IsOneOfTwo)> SelectEstimates(
         EntryPointAvailability[] modes,
         bool isDetailed
     )
@@ -63,12 +63,14 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         (EntryPointAvailability Estimate, bool IsOneOfTwo) row
     )
     {
-        const int SharesNamed = 3;
+        const int MaxContributorsShown = 3;
         var (estimate, isOneOfTwo) = row;
-        var name = SafeText.MakeSafe(service.Name) + (isOneOfTwo ? $" ({Words.Describe(estimate.Mode)})" : "");
+        var name = SafeText.MakeSafe(service.Name) + (isOneOfTwo ? $" ({DisplayText.Describe(estimate.Mode)})" : "");
         if (estimate.Percent is not { } percent)
         {
-            var bound = estimate.HighestPercent is { } highest ? $"at most {Words.Percent(highest)}%" : "not computed";
+            var bound = estimate.HighestPercent is { } highest
+                ? $"at most {DisplayText.FormatAvailability(highest)}%"
+                : "not computed";
             output.WriteLine($"  {name, -NameWidth} {bound}: {SafeText.MakeSafe(estimate.WhyNotExact ?? "", 200)}");
             return;
         }
@@ -81,13 +83,14 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         }
 
         var isDetailed = detail >= TextDetail.Detailed;
-        var percents = isDetailed || estimate.IsStated ? $"{Words.Percent(percent)}%" : "";
+        var percents = isDetailed || estimate.IsStated ? $"{DisplayText.FormatAvailability(percent)}%" : "";
         var range = isDetailed
-            ? $"({Words.Percent(estimate.LowestPercent ?? 0)} to {Words.Percent(estimate.HighestPercent ?? 100)})"
+            ? $"({DisplayText.FormatAvailability(estimate.LowestPercent ?? 0)} to {DisplayText.FormatAvailability(estimate.HighestPercent ?? 100)})"
             : "";
-        var downtime = $"down {Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), estimate.IsStated)} a year";
-        var goal = DescribeSlo(service.EntryPoint.TargetOf(estimate.Mode), percent);
-        var largest = !isDetailed && !estimate.Shares.IsEmpty ? $", mostly {NameOf(target, estimate.Shares[0])}" : "";
+        var downtime =
+            $"down {DowntimeFormatter.Format(EntryPointAvailability.GetDowntimeMinutesPerYear(percent), estimate.IsStated)} a year";
+        var goal = DescribeSlo(service.EntryPoint.GetSlo(estimate.Mode), percent);
+        var largest = !isDetailed && !estimate.Shares.IsEmpty ? $", mostly {GetContributorName(target, estimate.Shares[0])}" : "";
         var shortNumbers = percents.Length > 0 ? percents + ", " : "";
         var numbers = isDetailed ? $"{percents, 9}  {range, -18}  " : shortNumbers;
         output.WriteLine($"  {name, -NameWidth} {numbers}{downtime}{largest}{goal}");
@@ -97,8 +100,8 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         }
 
         var shares = estimate
-            .Shares.Take(SharesNamed)
-            .Select(s => $"{NameOf(target, s)} {Downtime.Text(s.MinutesPerYear, estimate.IsStated)}")
+            .Shares.Take(MaxContributorsShown)
+            .Select(s => $"{GetContributorName(target, s)} {DowntimeFormatter.Format(s.MinutesPerYear, estimate.IsStated)}")
             .ToArray();
         if (shares.Length > 0)
         {
@@ -118,11 +121,11 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             return "";
         }
 
-        return $"; SLO {Words.Percent(slo)}%{(estimatedPercent < slo ? " missed" : "")}";
+        return $"; SLO {DisplayText.FormatAvailability(slo)}%{(estimatedPercent < slo ? " missed" : "")}";
     }
 
     /// <summary>Returns a name such as "orders-db" or "zone a", or "host of orders" for a domain that no input names.</summary>
-    private static string NameOf(DeploymentTarget target, AvailabilityShare share)
+    private static string GetContributorName(DeploymentTarget target, AvailabilityShare share)
     {
         var component = target.Components.FirstOrDefault(c => c.Id == share.NodeId)?.Name;
         var name = component ?? target.Domains.FirstOrDefault(d => d.Id == share.NodeId)?.Name ?? share.NodeId;
@@ -131,32 +134,32 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             return name;
         }
 
-        return $"{Words.Describe(share.Class)} {(component is null ? "" : "of ")}{name}";
+        return $"{DisplayText.Describe(share.Class)} {(component is null ? "" : "of ")}{name}";
     }
 
-    private void WriteFigures(AvailabilityAssessment answer)
+    private void WriteFigures(AvailabilityAssessment availability)
     {
         if (detail < TextDetail.Detailed)
         {
-            var stated = answer.Figures.Count(f => f.Grade == FigureGrade.Stated);
-            var assumed = answer.Figures.Count(f => f.Grade == FigureGrade.Assumed);
+            var stated = availability.Figures.Count(f => f.Grade == FigureGrade.Stated);
+            var assumed = availability.Figures.Count(f => f.Grade == FigureGrade.Assumed);
             output.WriteLine(
-                $"  Figures: {stated} from spof.yml, {answer.Figures.Length - stated - assumed} published, {assumed} assumed: {SafeText.MakeSafe(commands.Scan("-v", "detailed"))}"
+                $"  Figures: {stated} from spof.yml, {availability.Figures.Length - stated - assumed} published, {assumed} assumed: {SafeText.MakeSafe(commands.FormatScanCommand("-v", "detailed"))}"
             );
             return;
         }
 
         output.WriteLine("  Published figures are SLAs, not measurements. Set measured figures under 'nodes' in spof.yml.");
-        foreach (var figure in answer.Figures)
+        foreach (var figure in availability.Figures)
         {
             var range =
                 figure.LowestPercent < figure.HighestPercent
-                    ? $" ({Words.Percent(figure.LowestPercent)} to {Words.Percent(figure.HighestPercent)})"
+                    ? $" ({DisplayText.FormatAvailability(figure.LowestPercent)} to {DisplayText.FormatAvailability(figure.HighestPercent)})"
                     : "";
             output.WriteWrapped(
-                $"{Words.Describe(figure.Grade), -10}",
-                $"{figure.What}: {Words.Percent(figure.Percent)}%{range}; {figure.Source}"
-                    + (figure.NodeIds.IsEmpty ? "" : $"; for {Phrases.List(figure.NodeIds, 4)}")
+                $"{DisplayText.Describe(figure.Grade), -10}",
+                $"{figure.What}: {DisplayText.FormatAvailability(figure.Percent)}%{range}; {figure.Source}"
+                    + (figure.NodeIds.IsEmpty ? "" : $"; for {Phrases.FormatList(figure.NodeIds, 4)}")
             );
         }
     }

@@ -11,72 +11,73 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         StringComparer.Ordinal
     );
 
-    /// <summary>Writes the table. <paramref name="withUnknown"/> adds the groups with an unknown load, and the reasons.</summary>
-    public void Write(bool withUnknown)
+    /// <summary>Writes the table. <paramref name="includeUnknown"/> adds the groups with an unknown load, and the reasons.</summary>
+    public void Write(bool includeUnknown)
     {
         // Groups with no instance left are skipped, because the findings already describe their failure.
-        var known = capacity.Groups.Where(g => g.Verdict is not null and not LoadVerdict.NoneLeft).ToArray();
+        var known = capacity.Groups.Where(g => g.Verdict is not null and not LoadOutcome.NoneLeft).ToArray();
         if (known.Length > 0)
         {
             output.WriteLine(
-                $"Load on the remaining instances after one failure{(capacity.LoadFactor == 1 ? "" : $", at {Percent(capacity.LoadFactor)} of the load")}"
+                $"Load on the remaining instances after one failure{(capacity.LoadFactor == 1 ? "" : $", at {FormatUtilization(capacity.LoadFactor)} of the load")}"
             );
             output.WriteLine($"  {"", -NameWidth} {"n", 5} {"before", 7} {"instance", 9} {"host", 6} {"zone", 6} {"spare", 7}");
             foreach (var group in known)
             {
-                Write(group, withUnknown);
+                Write(group, includeUnknown);
             }
         }
 
-        if (withUnknown)
+        if (includeUnknown)
         {
             foreach (var same in capacity.Groups.Where(g => g.UnknownReason is not null).GroupBy(g => g.UnknownReason))
             {
-                output.WriteWrapped("load unknown  ", $"{string.Join(", ", same.Select(Name))}: {same.Key}");
+                output.WriteWrapped("load unknown  ", $"{string.Join(", ", same.Select(GetGroupName))}: {same.Key}");
             }
         }
 
-        if (known.Length > 0 || withUnknown)
+        if (known.Length > 0 || includeUnknown)
         {
             output.WriteLine();
         }
     }
 
-    private void Write(GroupLoad group, bool withReasons)
+    private void Write(ComponentLoad group, bool withReasons)
     {
-        var name = Name(group);
+        var name = GetGroupName(group);
 
         output.WriteLine(
-            $"  {name, -NameWidth} {group.Instances, 5} {Percent(group.Utilisation!.Value), 7} {After(FailureClass.Instance), 9} "
-                + $"{After(FailureClass.Host), 6} {After(FailureClass.Zone), 6} {(group.Margin is { } margin ? Signed(margin) : ""), 7}  {Word(group.Verdict!.Value)}"
+            $"  {name, -NameWidth} {group.Instances, 5} {FormatUtilization(group.Utilisation!.Value), 7} {FormatLoadAfterFailure(FailureClass.Instance), 9} "
+                + $"{FormatLoadAfterFailure(FailureClass.Host), 6} {FormatLoadAfterFailure(FailureClass.Zone), 6} {(group.Margin is { } margin ? FormatSignedPercent(margin) : ""), 7}  {DescribeLoadResult(group.Verdict!.Value)}"
         );
         foreach (var loss in withReasons ? group.Losses.Where(l => l.Reason is not null) : [])
         {
-            output.WriteWrapped("", $"{name}, one {Words.Describe(loss.Class)}: {loss.Reason}");
+            output.WriteWrapped("", $"{name}, one {DisplayText.Describe(loss.Class)}: {loss.Reason}");
         }
 
-        string After(FailureClass lost) =>
-            group.Losses.FirstOrDefault(l => l.Class == lost) switch
+        string FormatLoadAfterFailure(FailureClass failureClass) =>
+            group.Losses.FirstOrDefault(l => l.Class == failureClass) switch
             {
                 null => "?",
-                { Utilisation: { } utilization } => Percent(utilization),
+                { Utilisation: { } utilization } => FormatUtilization(utilization),
                 _ => "none",
             };
     }
 
-    private string Name(GroupLoad group) => SafeText.MakeSafe(_names.GetValueOrDefault(group.ComponentId, group.ComponentId));
+    private string GetGroupName(ComponentLoad group) =>
+        SafeText.MakeSafe(_names.GetValueOrDefault(group.ComponentId, group.ComponentId));
 
     // Rounds up, so that 100.2% is not shown as 100%.
-    internal static string Percent(decimal share) => $"{Math.Ceiling(share * 100):0}%";
+    internal static string FormatUtilization(decimal share) => $"{Math.Ceiling(share * 100):0}%";
 
-    private static string Signed(decimal share) => $"{Math.Floor(share * 100):+0;-0;0}%";
+    private static string FormatSignedPercent(decimal share) => $"{Math.Floor(share * 100):+0;-0;0}%";
 
-    private static string Word(LoadVerdict verdict) =>
+    private static string DescribeLoadResult(LoadOutcome verdict) =>
         verdict switch
         {
-            LoadVerdict.Carried => "sufficient",
-            LoadVerdict.Overloaded => "overloaded",
-            LoadVerdict.NoneLeft => "none left",
+            LoadOutcome.Carried => "sufficient",
+            LoadOutcome.Overloaded => "overloaded",
+            LoadOutcome.NoneLeft => "none left",
             _ => "unknown",
         };
 }

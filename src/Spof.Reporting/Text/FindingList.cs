@@ -4,10 +4,10 @@ namespace Spof.Reporting;
 internal sealed class FindingList
 {
     private const string Indent = "    ";
-    private const int WidestName = 28;
-    private const int MostServices = 3;
+    private const int MaxNameColumnWidth = 28;
+    private const int MaxServicesShown = 3;
 
-    private readonly Screen _screen;
+    private readonly TerminalStyle _screen;
     private readonly IReadOnlyList<Finding> _findings;
     private readonly TargetNames _targets;
     private readonly ILookup<string, string?> _targetsByName;
@@ -17,23 +17,27 @@ internal sealed class FindingList
     /// <param name="assessment">The analysis result.</param>
     /// <param name="findings">The findings to list, the most urgent first.</param>
     /// <param name="screen">The width and color support of the terminal.</param>
-    public FindingList(Assessment assessment, IReadOnlyList<Finding> findings, Screen screen)
+    public FindingList(Assessment assessment, IReadOnlyList<Finding> findings, TerminalStyle screen)
     {
         _screen = screen;
         _findings = findings;
         _targets = new TargetNames(assessment.System);
         _targetsByName = findings.ToLookup(f => f.NodeName, f => f.TargetId, StringComparer.Ordinal);
         _components = assessment
-            .System.JudgedTargets.SelectMany(t => t.Components, (t, c) => (Key: ((string?)t.Id, c.Id), Component: c))
+            .System.AnalyzedTargets.SelectMany(t => t.Components, (t, c) => (Key: ((string?)t.Id, c.Id), Component: c))
             .DistinctBy(c => c.Key)
             .ToDictionary(c => c.Key, c => c.Component);
     }
 
-    /// <summary>Returns at most <paramref name="mostLines"/> lines. The last line names the findings that do not fit.</summary>
-    public List<string> Format(int mostLines)
+    /// <summary>Returns at most <paramref name="maxLines"/> lines. The last line names the findings that do not fit.</summary>
+    public List<string> Format(int maxLines)
     {
-        var candidates = _findings.Take(mostLines / 2).ToArray();
-        var nameWidth = candidates.Select(f => GetName(f).Length).Where(length => length <= WidestName).DefaultIfEmpty().Max();
+        var candidates = _findings.Take(maxLines / 2).ToArray();
+        var nameWidth = candidates
+            .Select(f => GetName(f).Length)
+            .Where(length => length <= MaxNameColumnWidth)
+            .DefaultIfEmpty()
+            .Max();
         var kindWidth = candidates.Select(f => DescribeKind(f).Length).DefaultIfEmpty().Max();
         var lines = new List<string>();
         var count = 0;
@@ -45,7 +49,7 @@ internal sealed class FindingList
                 .. WrappedText.Wrap(Indent, DescribeDetails(finding), _screen.Width),
             ];
             var footer = count + 1 < _findings.Count ? 1 : 0;
-            if (_screen.CountRows([.. lines, .. block]) + footer > mostLines)
+            if (_screen.CountRows([.. lines, .. block]) + footer > maxLines)
             {
                 break;
             }
@@ -56,7 +60,7 @@ internal sealed class FindingList
 
         if (count < _findings.Count)
         {
-            lines.Add(FormatRest([.. _findings.Skip(count)]));
+            lines.Add(FormatOmittedFindings([.. _findings.Skip(count)]));
         }
 
         return lines;
@@ -69,22 +73,22 @@ internal sealed class FindingList
     {
         var mark = finding switch
         {
-            { IsInBaseline: true } => _screen.Faint("="),
-            { Level: FindingLevel.Error } => _screen.Red("✖"),
-            _ => _screen.Yellow("!"),
+            { IsInBaseline: true } => _screen.FormatFaint("="),
+            { Level: FindingLevel.Error } => _screen.FormatRed("✖"),
+            _ => _screen.FormatYellow("!"),
         };
         var name = GetName(finding);
         var kind = DescribeKind(finding);
-        var path = finding.Place is { } place ? SafeText.MakeSafe(place.At.ToString(), 2000) : "";
+        var path = finding.PrimaryEvidence is { } place ? SafeText.MakeSafe(place.At.ToString(), 2000) : "";
         var padding = new string(' ', Math.Max(0, nameWidth - name.Length));
         string[] middles = [$"{padding}  {kind.PadRight(kindWidth)}  ", $"  {kind}  ", "  "];
         if (middles.FirstOrDefault(middle => 2 + name.Length + middle.Length + path.Length <= _screen.Width) is { } fitting)
         {
-            return [$"{mark} {_screen.Bold(name)}{fitting}{_screen.Faint(path)}".TrimEnd()];
+            return [$"{mark} {_screen.FormatBold(name)}{fitting}{_screen.FormatFaint(path)}".TrimEnd()];
         }
 
-        var title = $"{mark} {_screen.Bold(name)}" + (4 + name.Length + kind.Length <= _screen.Width ? $"  {kind}" : "");
-        return [title, (Indent.Length + path.Length <= _screen.Width ? Indent : "") + _screen.Faint(path)];
+        var title = $"{mark} {_screen.FormatBold(name)}" + (4 + name.Length + kind.Length <= _screen.Width ? $"  {kind}" : "");
+        return [title, (Indent.Length + path.Length <= _screen.Width ? Indent : "") + _screen.FormatFaint(path)];
     }
 
     /// <summary>Returns the impact and the fix in the most detailed form that fits on one line, or else on two.</summary>
@@ -100,19 +104,19 @@ internal sealed class FindingList
         string[] forms =
         [
             .. Enumerable
-                .Range(1, MostServices)
+                .Range(1, MaxServicesShown)
                 .Reverse()
-                .SelectMany(most => actions.Select(action => Describe(finding, most, action))),
+                .SelectMany(most => actions.Select(action => DescribeImpactAndFix(finding, most, action))),
         ];
         return forms.FirstOrDefault(form => form.Length <= room)
             ?? forms.FirstOrDefault(form => WrappedText.Wrap(Indent, form, _screen.Width).Count <= 2)
             ?? forms[^1];
     }
 
-    private static string Describe(Finding finding, int mostServices, string action) =>
-        $"{ImpactText.Describe(finding, mostServices)} Fix: {Phrases.Uncapitalize(action)}".TrimStart();
+    private static string DescribeImpactAndFix(Finding finding, int maxServices, string action) =>
+        $"{ImpactText.Describe(finding, maxServices)} Fix: {Phrases.Uncapitalize(action)}".TrimStart();
 
-    private string FormatRest(Finding[] rest)
+    private string FormatOmittedFindings(Finding[] rest)
     {
         string[] names =
         [
@@ -120,8 +124,8 @@ internal sealed class FindingList
                 .Select(g => g.Count() == 1 ? g.Key : $"{g.Key} ({g.Count()})"),
         ];
         var head = $"  {rest.Length} more";
-        var line = Phrases.Fit(_screen.Width, Math.Min(names.Length, _screen.Width / 4), most =>
-            $"{head}: {Phrases.List(names, most)}"
+        var line = Phrases.FormatToFit(_screen.Width, Math.Min(names.Length, _screen.Width / 4), most =>
+            $"{head}: {Phrases.FormatList(names, most)}"
         );
         return line.Length <= _screen.Width ? line : head;
     }
@@ -137,16 +141,16 @@ internal sealed class FindingList
         var isAmbiguous =
             finding.TargetId is not null
             && _targetsByName[finding.NodeName].Any(other => other is not null && other != finding.TargetId);
-        return isAmbiguous ? $"{name} in {_targets.NameOfTarget(finding.TargetId!)}" : name;
+        return isAmbiguous ? $"{name} in {_targets.GetShortName(finding.TargetId!)}" : name;
     }
 
     private string DescribeKind(Finding finding)
     {
         if (finding.IsAboutFailure && _components.GetValueOrDefault((finding.TargetId, finding.NodeId)) is { } component)
         {
-            return SafeText.MakeSafe(Words.Describe(component));
+            return SafeText.MakeSafe(DisplayText.Describe(component));
         }
 
-        return finding is { Class: { } failureClass, Nodes.IsEmpty: true } ? Words.Describe(failureClass) : finding.RuleId;
+        return finding is { Class: { } failureClass, Nodes.IsEmpty: true } ? DisplayText.Describe(failureClass) : finding.RuleId;
     }
 }

@@ -7,62 +7,65 @@ namespace Spof.Reporting;
 /// <param name="assessment">The analysis result.</param>
 /// <param name="finding">The finding to write.</param>
 /// <param name="screen">The width and color support of the terminal.</param>
-public sealed class FindingReport(TextWriter output, Assessment assessment, Finding finding, Screen screen)
+public sealed class FindingReport(TextWriter output, Assessment assessment, Finding finding, TerminalStyle screen)
 {
-    private const int MostRoutes = 20;
+    private const int MaxRoutesShown = 20;
 
     public void Write()
     {
         var page = RuleBook.Find(finding.RuleId);
         var target = assessment.System.Targets.FirstOrDefault(t => t.Id == finding.TargetId);
         output.WriteLine(
-            screen.Bold(
-                $"{Words.Describe(finding.Level)} {finding.RuleId} {finding.Fingerprint}: {page?.Title ?? finding.RuleId}"
+            screen.FormatBold(
+                $"{DisplayText.Describe(finding.Level)} {finding.RuleId} {finding.Fingerprint}: {page?.Title ?? finding.RuleId}"
             )
         );
         output.WriteLine();
-        output.WriteFilled("", finding.Message, screen.Width);
+        output.WriteWithHangingIndent("", finding.Message, screen.Width);
         output.WriteLine();
         if (target is not null)
         {
-            output.WriteLine($"Target      {SafeText.MakeSafe(target.Id)}{Words.Describe(target.Role)}");
+            output.WriteLine($"Target      {SafeText.MakeSafe(target.Id)}{DisplayText.Describe(target.Role)}");
         }
 
         output.WriteLine($"Component   {SafeText.MakeSafe(finding.NodeId)}");
         if (finding.LevelReason is { } reason)
         {
-            output.WriteFilled("Severity    ", $"{SarifText.LevelOf(finding.Level)}: {reason}", screen.Width);
+            output.WriteWithHangingIndent("Severity    ", $"{SarifText.FormatSeverity(finding.Level)}: {reason}", screen.Width);
         }
 
         output.WriteLine(
-            $"Confidence  {SarifText.PrecisionOf(finding.Confidence).Replace('-', ' ')}, {Words.Describe(finding.Verdict)}"
+            $"Confidence  {SarifText.FormatPrecision(finding.Confidence).Replace('-', ' ')}, {DisplayText.Describe(finding.Verdict)}"
         );
         WriteSection(
             ImpactText.GetVerb(finding),
-            finding.Services.Select(service => ImpactText.DescribeRoutes(service, MostRoutes))
+            finding.Services.Select(service => ImpactText.DescribeRoutes(service, MaxRoutesShown))
         );
         if (target is not null)
         {
             WriteOtherServices(new ServiceMap(target));
         }
 
-        var ownership = new Ownership(assessment.System);
+        var ownership = new OwnershipResolver(assessment.System);
         WriteSection(
             "Evidence",
             finding.Chain.Select(e =>
-                $"{Words.Describe(e.Layer), -8} {e.At}  {e.Text}{(e.How == Certainty.Declared ? "" : $"  ({Words.Describe(e.How)})")}{Words.Whose(ownership.At(e.At))}"
+                $"{DisplayText.Describe(e.Layer), -8} {e.At}  {e.Text}{(e.How == EvidenceCertainty.Declared ? "" : $"  ({DisplayText.Describe(e.How)})")}{DisplayText.FormatOwnerSuffix(ownership.FindByPosition(e.At))}"
             ),
             wraps: false
         );
-        WriteSection("Unknown", finding.Unknowns.Select(Words.Describe));
+        WriteSection("Unknown", finding.Unknowns.Select(DisplayText.Describe));
         WriteSection("Fix", [finding.Fix]);
-        WriteSection("The fix saves", new FixEffects(assessment).EffectOfFix(finding) is { } effect ? [effect] : []);
+        WriteSection(
+            "The fix saves",
+            new FixEffectDescriber(assessment).DescribeFixEffect(finding) is { } effect ? [effect] : []
+        );
         if (page is not null && page.Sections.TryGetValue("When to accept", out var accept))
         {
             WriteSection("When to accept", accept.Split("\n\n").Select(paragraph => paragraph.Replace('\n', ' ')));
         }
 
-        WriteSection("Accepted", finding.AcceptedElsewhere is { } elsewhere ? [Words.Describe(elsewhere)] : []);
+        WriteSection("Accepted", finding.AcceptedElsewhere is { } elsewhere ? [DisplayText.Describe(elsewhere)] : []);
         WriteSection("How to accept", DescribeAcceptance(), wraps: false);
         output.WriteLine();
         output.WriteLine($"More: spof explain {finding.RuleId}");
@@ -71,17 +74,17 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
     private void WriteOtherServices(ServiceMap services)
     {
         var uncertain = services.GetImpactOfEntryPoints(finding.NotKnown);
-        WriteSection("May also affect", uncertain.IsEmpty ? [] : [ImpactText.List(uncertain, MostRoutes)]);
+        WriteSection("May also affect", uncertain.IsEmpty ? [] : [ImpactText.ListServices(uncertain, MaxRoutesShown)]);
         string[] path = [.. finding.Witness.Select(services.GetName).Distinct()];
         WriteSection("Failure path", path.Length > 1 ? [string.Join(" → ", path)] : []);
     }
 
     private string[] DescribeAcceptance() =>
         finding.Acceptance is { State: AcceptanceState.Accepted } taken
-            ? ["Accepted " + Words.Describe(taken)]
+            ? ["Accepted " + DisplayText.Describe(taken)]
             :
             [
-                Words.HowToAccept(finding, assessment.System),
+                DisplayText.FormatAcceptCommand(finding, assessment.System),
                 "This adds an entry to .spof/risks.yml. The expiry date must be within a year:",
                 $"- finding: {finding.Fingerprint}",
                 "  owner: TEAM",
@@ -98,7 +101,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         }
 
         output.WriteLine();
-        output.WriteLine(screen.Bold(heading));
+        output.WriteLine(screen.FormatBold(heading));
         foreach (var line in all)
         {
             output.WriteLine(

@@ -10,7 +10,7 @@ public static class RelatedFindings
     /// <param name="service">The name of the affected service.</param>
     /// <param name="findings">The findings, in the order in which they are listed.</param>
     /// <param name="commands">Builds the command that explains one of them.</param>
-    public static void Write(TextWriter output, string service, IReadOnlyList<Finding> findings, NextCommands commands)
+    public static void Write(TextWriter output, string service, IReadOnlyList<Finding> findings, FollowUpCommands commands)
     {
         if (findings.Count == 0)
         {
@@ -20,12 +20,14 @@ public static class RelatedFindings
         output.WriteLine($"Other findings that affect {SafeText.MakeSafe(service)}");
         foreach (var finding in findings)
         {
-            var level = SarifText.LevelOf(finding.Level);
-            output.WriteLine($"  {Shorten(finding)}  {level, -7}  {finding.RuleId}  {SafeText.MakeSafe(finding.NodeName)}");
+            var level = SarifText.FormatSeverity(finding.Level);
+            output.WriteLine(
+                $"  {GetShortFingerprint(finding)}  {level, -7}  {finding.RuleId}  {SafeText.MakeSafe(finding.NodeName)}"
+            );
         }
 
-        output.WriteLine($"Next: {commands.Explain(Shorten(findings[0]))}");
+        output.WriteLine($"Next: {commands.FormatExplainCommand(GetShortFingerprint(findings[0]))}");
     }
 
-    private static string Shorten(Finding finding) => finding.Fingerprint[..FingerprintLength];
+    private static string GetShortFingerprint(Finding finding) => finding.Fingerprint[..FingerprintLength];
 }

@@ -20,7 +20,7 @@ public static partial class SafeText
 
         if (cut.Contains("##", StringComparison.Ordinal) || cut.Contains("::", StringComparison.Ordinal))
         {
-            cut = LogCommand().Replace(cut, "·");
+            cut = GetLogCommandRegex().Replace(cut, "·");
         }
 
         if (cut.AsSpan().IndexOfAnyExceptInRange(' ', '~') < 0)
@@ -29,18 +29,18 @@ public static partial class SafeText
         }
 
         var result = new StringBuilder(cut.Length);
-        foreach (var sign in cut.EnumerateRunes())
+        foreach (var rune in cut.EnumerateRunes())
         {
-            result.Append(InvisibleText.Contains(sign) ? "·" : sign.ToString());
+            result.Append(InvisibleCharacters.IsInvisible(rune) ? "·" : rune.ToString());
         }
 
         return result.ToString();
     }
 
     /// <summary>Applies <see cref="MakeSafe"/> and also replaces U+FFFE and U+FFFF, which XML and YAML do not allow.</summary>
-    internal static string ForXml(string text) => MakeSafe(text, 2000).Replace('\uFFFE', '·').Replace('\uFFFF', '·');
+    internal static string MakeSafeForXml(string text) => MakeSafe(text, 2000).Replace('\uFFFE', '·').Replace('\uFFFF', '·');
 
     /// <summary>Matches the first character of a logging command of GitHub Actions, Azure Pipelines or TeamCity.</summary>
     [GeneratedRegex(@"#(?=#(?i:vso|teamcity)?\[)|(?<!\S):(?=:[A-Za-z][A-Za-z-]{2,})")]
-    private static partial Regex LogCommand();
+    private static partial Regex GetLogCommandRegex();
 }

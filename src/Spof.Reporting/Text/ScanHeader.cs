@@ -1,43 +1,44 @@
 namespace Spof.Reporting;
 
 /// <summary>Formats the first lines of a scan report: the result, the analyzed inputs and the gaps.</summary>
-internal sealed class ScanHeader(Assessment assessment, Screen screen, NextCommands commands)
+internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, FollowUpCommands commands)
 {
-    private const int MostNames = 4;
+    private const int MaxNamesShown = 4;
 
     private readonly SystemModel _system = assessment.System;
-    private readonly DeploymentTarget[] _analyzed = [.. assessment.System.JudgedTargets];
+    private readonly DeploymentTarget[] _analyzed = [.. assessment.System.AnalyzedTargets];
 
     /// <summary>Returns the headline and the line that names the analyzed inputs.</summary>
     /// <param name="serviceCount">The number of services in the analyzed targets.</param>
     public List<string> FormatTitle(int serviceCount)
     {
-        var headline = new Headline(assessment);
-        var levels = headline.Findings.IsEmpty ? "" : $" ({headline.DescribeLevels()})";
-        var lines = WrappedText.Wrap("", $"{_system.Name}: {headline}{levels}", screen.Width).ConvertAll(screen.Bold);
+        var headline = new ScanHeadline(assessment);
+        var levels = headline.Findings.IsEmpty ? "" : $" ({headline.FormatSeverityCounts()})";
+        var lines = WrappedText.Wrap("", $"{_system.Name}: {headline}{levels}", screen.Width).ConvertAll(screen.FormatBold);
 
-        var coverage = _system.Coverage.Share is { } share ? $", coverage {Words.Known(share)}" : "";
-        var size = Phrases.Count(serviceCount, "service", "services") + coverage;
-        var details = _system.Coverage.Share < 1 || GetGaps().Length > 0 ? $"Details: {commands.Doctor()}" : null;
+        var coverage = _system.Coverage.Share is { } share ? $", coverage {DisplayText.FormatCoverage(share)}" : "";
+        var size = Phrases.FormatCount(serviceCount, "service", "services") + coverage;
+        var details = _system.Coverage.Share < 1 || GetGaps().Length > 0 ? $"Details: {commands.FormatDoctorCommand()}" : null;
         var sources = GetSources();
-        var joined = Phrases.Fit(screen.Width, 3, most => Describe(most) + (details is null ? "" : $". {details}"));
-        string?[] sentences = joined.Length <= screen.Width ? [joined] : [Phrases.Fit(screen.Width, 3, Describe), details];
+        var joined = Phrases.FormatToFit(screen.Width, 3, most => Describe(most) + (details is null ? "" : $". {details}"));
+        string?[] sentences =
+            joined.Length <= screen.Width ? [joined] : [Phrases.FormatToFit(screen.Width, 3, Describe), details];
         lines.AddRange(sentences.OfType<string>().SelectMany(sentence => WrappedText.Wrap("", sentence, screen.Width)));
         return lines;
 
-        string Describe(int most) => $"Analyzed: {Phrases.List(sources, most)}, {size}";
+        string Describe(int most) => $"Analyzed: {Phrases.FormatList(sources, most)}, {size}";
     }
 
     /// <summary>Returns one sentence for each gap in the result, the most important first.</summary>
     public string[] GetGaps() =>
         [
-            .. DescribeRepositories(),
-            .. DescribeErrors(),
-            .. DescribeUnread(),
-            .. DescribeNotApplied(),
-            .. DescribeStandIns(),
-            .. DescribeUnresolved(),
-            .. DescribeUnreached(),
+            .. DescribeUnreadRepositories(),
+            .. DescribeInvalidInputs(),
+            .. DescribeUnreadDeployments(),
+            .. DescribeUnappliedInputs(),
+            .. DescribeNonProductionTargets(),
+            .. DescribeUnresolvedAddresses(),
+            .. DescribeUnreachedComponents(),
         ];
 
     /// <summary>Returns sentences about the targets and variants that were not analyzed.</summary>
@@ -53,12 +54,16 @@ internal sealed class ScanHeader(Assessment assessment, Screen screen, NextComma
         ];
         if (others.Length > 0)
         {
-            yield return Phrases.Fit(screen.Width, 2, most => $"Also found: {Phrases.List(others, most)} (select with --target)");
+            yield return Phrases.FormatToFit(screen.Width, 2, most =>
+                $"Also found: {Phrases.FormatList(others, most)} (select with --target)"
+            );
         }
 
         if (_system.Variants.FirstOrDefault(v => !v.Differences.IsEmpty) is { Differences: [var first, .. var more] } variant)
         {
-            var rest = more.IsEmpty ? "" : $"; {Phrases.Count(more.Length, "more workload differs", "more workloads differ")}";
+            var rest = more.IsEmpty
+                ? ""
+                : $"; {Phrases.FormatCount(more.Length, "more workload differs", "more workloads differ")}";
             yield return $"{first.Workload} has a replica count of {first.Instances} in {variant.Name} and {first.Judged} in {_analyzed[0].Variant ?? "the analyzed target"}{rest}";
         }
     }
@@ -67,11 +72,11 @@ internal sealed class ScanHeader(Assessment assessment, Screen screen, NextComma
     {
         if (!_system.Repositories.IsEmpty)
         {
-            return [Phrases.Count(_system.Repositories.Length, "repository", "repositories")];
+            return [Phrases.FormatCount(_system.Repositories.Length, "repository", "repositories")];
         }
 
         string[] sources = [.. _analyzed.Where(t => t.Kind != TargetKind.Code).Select(GetSource).Distinct()];
-        return sources.Length > 0 ? sources : [Phrases.Count(_system.Projects.Length, "project", "projects")];
+        return sources.Length > 0 ? sources : [Phrases.FormatCount(_system.Projects.Length, "project", "projects")];
     }
 
     /// <summary>Returns the manifest of a target, or the folder that holds its manifests, or else their format.</summary>
@@ -106,28 +111,28 @@ internal sealed class ScanHeader(Assessment assessment, Screen screen, NextComma
         return string.Join('/', common);
     }
 
-    private string FitList(IReadOnlyCollection<string> names, Func<string, string> format) =>
-        Phrases.Fit(screen.Width, Math.Min(MostNames, names.Count), most => format(Phrases.List(names, most)));
+    private string FormatListToFit(IReadOnlyCollection<string> names, Func<string, string> format) =>
+        Phrases.FormatToFit(screen.Width, Math.Min(MaxNamesShown, names.Count), most => format(Phrases.FormatList(names, most)));
 
-    private IEnumerable<string> DescribeRepositories()
+    private IEnumerable<string> DescribeUnreadRepositories()
     {
         string[] missing = [.. _system.Gaps.Where(g => g.Subject == GapSubject.Repository).Select(g => g.At.Path)];
         if (missing.Length > 0)
         {
-            yield return FitList(missing, list =>
+            yield return FormatListToFit(missing, list =>
                 $"Not read: {missing.Length} of {_system.Repositories.Length} repositories ({list})"
             );
         }
     }
 
-    private IEnumerable<string> DescribeErrors() =>
-        DescribeFirst(
+    private IEnumerable<string> DescribeInvalidInputs() =>
+        DescribeFirstGap(
             "Invalid input: ",
             [.. _system.Gaps.Where(g => g is { IsError: true, Subject: not GapSubject.Repository })]
         );
 
-    private IEnumerable<string> DescribeNotApplied() =>
-        DescribeFirst(
+    private IEnumerable<string> DescribeUnappliedInputs() =>
+        DescribeFirstGap(
             "Not read: ",
             [
                 .. _system.Gaps.Where(g =>
@@ -136,25 +141,25 @@ internal sealed class ScanHeader(Assessment assessment, Screen screen, NextComma
             ]
         );
 
-    private static IEnumerable<string> DescribeFirst(string label, Gap[] gaps) =>
+    private static IEnumerable<string> DescribeFirstGap(string label, Gap[] gaps) =>
         gaps.Take(1)
             .Select(first =>
                 $"{label}{first.At}: {first.Reason.TrimEnd('.')}" + (gaps.Length > 1 ? $" (and {gaps.Length - 1} more)" : "")
             );
 
-    private IEnumerable<string> DescribeUnread()
+    private IEnumerable<string> DescribeUnreadDeployments()
     {
-        var scope = _system.IsProductionRead ? "" : ", which deploys this system";
+        var scope = _system.HasProductionDeployment ? "" : ", which deploys this system";
         foreach (var format in _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!))
         {
             var reason = format.Any(g => g.Subject == GapSubject.Rendering) ? "Incomplete" : "Not read";
-            yield return FitList([.. format.Select(g => g.At.Path).Distinct()], list =>
+            yield return FormatListToFit([.. format.Select(g => g.At.Path).Distinct()], list =>
                 $"{reason}: {format.Key} in {list}{scope}"
             );
         }
     }
 
-    private IEnumerable<string> DescribeStandIns()
+    private IEnumerable<string> DescribeNonProductionTargets()
     {
         foreach (var target in _analyzed.Where(t => t.StandsInFor is not null))
         {
@@ -164,26 +169,26 @@ internal sealed class ScanHeader(Assessment assessment, Screen screen, NextComma
         string[] hosts = [.. _analyzed.Where(t => t is { IsUnpublished: true, StandsInFor: null }).Select(t => t.Id)];
         if (hosts.Length > 0)
         {
-            yield return $"No publisher or external endpoint was found for {Phrases.List(hosts, 2)}, so single instances are notes. Use --target to analyze it as production.";
+            yield return $"No publisher or external endpoint was found for {Phrases.FormatList(hosts, 2)}, so single instances are notes. Use --target to analyze it as production.";
         }
     }
 
-    private IEnumerable<string> DescribeUnresolved()
+    private IEnumerable<string> DescribeUnresolvedAddresses()
     {
         string[] addresses = [.. _analyzed.SelectMany(t => t.Unlinked).Where(u => !u.IsProject).Select(u => u.Text).Distinct()];
         if (addresses.Length > 0)
         {
-            yield return FitList(addresses, list =>
-                $"{Phrases.Count(addresses.Length, "unresolved address", "unresolved addresses")}: {list}"
+            yield return FormatListToFit(addresses, list =>
+                $"{Phrases.FormatCount(addresses.Length, "unresolved address", "unresolved addresses")}: {list}"
             );
         }
     }
 
-    private IEnumerable<string> DescribeUnreached()
+    private IEnumerable<string> DescribeUnreachedComponents()
     {
-        if (Words.GetUnreachedNames(_analyzed) is [_, ..] names)
+        if (DisplayText.GetUnreachedNames(_analyzed) is [_, ..] names)
         {
-            yield return FitList(names, list => $"No caller found for {list}");
+            yield return FormatListToFit(names, list => $"No caller found for {list}");
         }
 
         if (_analyzed.Length > 0 && _analyzed.All(t => t.EntryPoints.IsEmpty))

@@ -4,27 +4,27 @@ namespace Spof.Reporting;
 internal sealed class ServiceTable
 {
     /// <summary>The maximum width of the name column. A row with a longer name is not aligned with the others.</summary>
-    private const int WidestName = 32;
+    private const int MaxNameColumnWidth = 32;
 
-    private const int NarrowestText = 24;
+    private const int MinSummaryColumnWidth = 24;
 
-    private readonly Screen _screen;
-    private readonly NextCommands _commands;
+    private readonly TerminalStyle _screen;
+    private readonly FollowUpCommands _commands;
     private readonly (string Name, Lazy<ServiceSummary> Summary)[] _rows;
 
-    public ServiceTable(Assessment assessment, Screen screen, NextCommands commands)
+    public ServiceTable(Assessment assessment, TerminalStyle screen, FollowUpCommands commands)
     {
         _screen = screen;
         _commands = commands;
         var services = (
-            from target in assessment.System.JudgedTargets
-            let summaries = new ServiceSummaries(assessment, target)
+            from target in assessment.System.AnalyzedTargets
+            let summaries = new ServiceSummarizer(assessment, target)
             from service in summaries.Services.Index()
             select (Target: target.Id, Service: service.Item, Position: service.Index, Summaries: summaries)
         ).ToArray();
         var targets = new TargetNames(assessment.System);
         var byName = services.ToLookup(s => s.Service.Name, s => s.Target, StringComparer.Ordinal);
-        var ordered = targets.AreSeveral
+        var ordered = targets.HasMultipleTargets
             ? services.OrderBy(s => s.Service.Role).ThenBy(s => s.Position)
             : services.AsEnumerable();
         _rows =
@@ -40,17 +40,17 @@ internal sealed class ServiceTable
         string GetName(Service service, string target)
         {
             var name = byName[service.Name].Count(other => other == target) > 1 ? service.Id : service.Name;
-            return byName[service.Name].Any(other => other != target) ? $"{name} in {targets.NameOfTarget(target)}" : name;
+            return byName[service.Name].Any(other => other != target) ? $"{name} in {targets.GetShortName(target)}" : name;
         }
     }
 
     public int Count => _rows.Length;
 
-    /// <summary>Returns at most <paramref name="mostLines"/> lines. The last line counts the services that do not fit.</summary>
-    public List<string> Format(int mostLines)
+    /// <summary>Returns at most <paramref name="maxLines"/> lines. The last line counts the services that do not fit.</summary>
+    public List<string> Format(int maxLines)
     {
-        var shown = _rows.Take(mostLines).ToArray();
-        var nameWidth = shown.Select(row => row.Name.Length).Where(length => length <= WidestName).DefaultIfEmpty().Max();
+        var shown = _rows.Take(maxLines).ToArray();
+        var nameWidth = shown.Select(row => row.Name.Length).Where(length => length <= MaxNameColumnWidth).DefaultIfEmpty().Max();
         var sizeWidth = shown.Select(row => row.Summary.Value.Size.Length).DefaultIfEmpty().Max();
         var lines = new List<string>();
         var count = 0;
@@ -58,7 +58,7 @@ internal sealed class ServiceTable
         {
             var row = FormatRow($"  {name.PadRight(nameWidth)}  {summary.Value.Size.PadRight(sizeWidth)}  ", summary.Value);
             var footer = count + 1 < _rows.Length ? 1 : 0;
-            if (lines.Count + row.Count + footer > mostLines)
+            if (lines.Count + row.Count + footer > maxLines)
             {
                 break;
             }
@@ -71,7 +71,7 @@ internal sealed class ServiceTable
         {
             lines.Add(
                 SafeText.MakeSafe(
-                    $"  {Phrases.Count(_rows.Length - count, "more service", "more services")}: {_commands.Routes()}",
+                    $"  {Phrases.FormatCount(_rows.Length - count, "more service", "more services")}: {_commands.FormatRoutesCommand()}",
                     2000
                 )
             );
@@ -84,21 +84,21 @@ internal sealed class ServiceTable
     {
         var room = _screen.Width - head.Length;
         var text = SafeText.MakeSafe(summary.Format(room), 2000);
-        if (room >= NarrowestText && text.Length <= room)
+        if (room >= MinSummaryColumnWidth && text.Length <= room)
         {
-            return [head + Color(text, summary.Health)];
+            return [head + ColorByHealth(text, summary.Health)];
         }
 
         const string Indent = "      ";
         var below = WrappedText.Wrap(Indent, summary.Format(_screen.Width - Indent.Length), _screen.Width);
-        return [head.TrimEnd(), .. below.Select(line => Color(line, summary.Health))];
+        return [head.TrimEnd(), .. below.Select(line => ColorByHealth(line, summary.Health))];
     }
 
-    private string Color(string text, ServiceHealth health) =>
+    private string ColorByHealth(string text, ServiceHealth health) =>
         health switch
         {
-            ServiceHealth.Redundant => _screen.Green(text),
-            ServiceHealth.Unknown => _screen.Yellow(text),
+            ServiceHealth.Redundant => _screen.FormatGreen(text),
+            ServiceHealth.Unknown => _screen.FormatYellow(text),
             _ => text,
         };
 }

@@ -1,39 +1,39 @@
 namespace Spof.Reporting;
 
 /// <summary>Writes the target-level tables that follow the findings, and then the top recommendation.</summary>
-internal sealed class SystemTables(TextWriter output, Assessment assessment, TextDetail detail, NextCommands commands)
+internal sealed class SystemTables(TextWriter output, Assessment assessment, TextDetail detail, FollowUpCommands commands)
 {
     public void Write()
     {
         var isDetailed = detail >= TextDetail.Detailed;
         new AvailabilityTable(output, assessment, detail, commands).Write();
-        foreach (var target in assessment.System.JudgedTargets)
+        foreach (var target in assessment.System.AnalyzedTargets)
         {
-            if (assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) is not { } answer)
+            if (assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) is not { } targetAssessment)
             {
                 continue;
             }
 
-            if (answer.Capacity is { } capacity)
+            if (targetAssessment.Capacity is { } capacity)
             {
-                new CapacityTable(output, target, capacity).Write(withUnknown: isDetailed);
+                new CapacityTable(output, target, capacity).Write(includeUnknown: isDetailed);
             }
 
             if (isDetailed)
             {
-                new JointLossReport(output, target).Write(answer.JointLosses);
+                new CommonCauseFailureReport(output, target).Write(targetAssessment.JointLosses);
             }
         }
 
-        new RequestTable(output, assessment).Write(isFull: isDetailed);
-        new HigherOrderTable(output, assessment).Write();
-        WriteFirstAdvice();
-        WriteLeftOut();
+        new RetryAndTimeoutTable(output, assessment).Write(includeHealthy: isDetailed);
+        new CutSetCountTable(output, assessment).Write();
+        WriteTopRecommendation();
+        WriteSkippedAnalyses();
     }
 
-    private void WriteLeftOut()
+    private void WriteSkippedAnalyses()
     {
-        LeftOut[] missing = [.. assessment.Targets.SelectMany(t => t.LeftOut)];
+        SkippedAnalysis[] missing = [.. assessment.Targets.SelectMany(t => t.LeftOut)];
         foreach (var part in missing)
         {
             output.WriteWrapped("skipped   ", part.Text);
@@ -45,12 +45,12 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
         }
     }
 
-    private void WriteFirstAdvice()
+    private void WriteTopRecommendation()
     {
-        if (FirstFix.Find(assessment) is { } fix)
+        if (TopRecommendation.Find(assessment) is { } fix)
         {
-            output.WriteFilled("Fix first: ", fix.ToString(), WrappedText.Width);
-            output.WriteLine($"All fixes: {SafeText.MakeSafe(commands.Advise(), 2000)}");
+            output.WriteWithHangingIndent("Fix first: ", fix.ToString(), WrappedText.Width);
+            output.WriteLine($"All fixes: {SafeText.MakeSafe(commands.FormatAdviseCommand(), 2000)}");
             output.WriteLine();
         }
     }

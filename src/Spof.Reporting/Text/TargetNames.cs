@@ -7,16 +7,19 @@ internal sealed class TargetNames
 
     public TargetNames(SystemModel system)
     {
-        string[] ids = [.. system.JudgedTargets.Select(t => t.Id).Distinct()];
-        AreSeveral = ids.Length > 1;
+        string[] ids = [.. system.AnalyzedTargets.Select(t => t.Id).Distinct()];
+        HasMultipleTargets = ids.Length > 1;
         _names = ids.ToDictionary(
             id => id,
-            id => ids.Count(other => NodeNames.Tail(other) == NodeNames.Tail(id)) == 1 ? NodeNames.Tail(id) : id,
+            id =>
+                ids.Count(other => NodeNameResolver.GetLastSegment(other) == NodeNameResolver.GetLastSegment(id)) == 1
+                    ? NodeNameResolver.GetLastSegment(id)
+                    : id,
             StringComparer.Ordinal
         );
     }
 
-    public bool AreSeveral { get; }
+    public bool HasMultipleTargets { get; }
 
-    public string NameOfTarget(string id) => SafeText.MakeSafe(_names.GetValueOrDefault(id, id));
+    public string GetShortName(string id) => SafeText.MakeSafe(_names.GetValueOrDefault(id, id));
 }

@@ -5,20 +5,20 @@ public sealed class TextReport(
     TextWriter output,
     Assessment assessment,
     TextDetail detail,
-    NextCommands? commands = null,
-    Screen? screen = null
+    FollowUpCommands? commands = null,
+    TerminalStyle? screen = null
 )
 {
-    private const int MostServiceLines = 30;
+    private const int MaxServiceLines = 30;
 
-    private readonly NextCommands _commands = commands ?? NextCommands.Default;
-    private readonly Screen _screen = screen ?? Screen.None;
+    private readonly FollowUpCommands _commands = commands ?? FollowUpCommands.Default;
+    private readonly TerminalStyle _screen = screen ?? TerminalStyle.Plain;
     private readonly SystemModel _system = assessment.System;
 
     public void Write()
     {
-        var judged = assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged).ToArray();
-        var open = judged.Where(f => !f.IsAccepted).ToArray();
+        var analyzed = assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged).ToArray();
+        var open = analyzed.Where(f => !f.IsAccepted).ToArray();
         if (detail == TextDetail.Quiet && !open.Any(f => f.Level >= FindingLevel.Warning))
         {
             return;
@@ -26,13 +26,13 @@ public sealed class TextReport(
 
         if (detail <= TextDetail.Minimal)
         {
-            new FirstScreen(output, assessment, _screen, _commands).Write();
+            new ScanSummaryReport(output, assessment, _screen, _commands).Write();
             return;
         }
 
         var isDetailed = detail >= TextDetail.Detailed;
         WriteSummary();
-        var text = new FindingText(output, assessment, _commands);
+        var text = new FindingTextWriter(output, assessment, _commands);
         foreach (var finding in open.Where(f => f.Level >= (isDetailed ? FindingLevel.Note : FindingLevel.Warning)))
         {
             text.Write(finding);
@@ -40,7 +40,7 @@ public sealed class TextReport(
 
         if (isDetailed)
         {
-            WriteAccepted(judged);
+            WriteAccepted(analyzed);
         }
         else
         {
@@ -54,7 +54,7 @@ public sealed class TextReport(
         if (detail == TextDetail.Diagnostic)
         {
             WriteInputs();
-            WriteLinks();
+            WriteDependencies();
         }
     }
 
@@ -65,13 +65,13 @@ public sealed class TextReport(
         header.FormatTitle(services.Count).ForEach(output.WriteLine);
         foreach (var sentence in header.DescribeAlternatives().Concat(header.GetGaps()))
         {
-            output.WriteFilled("", sentence, _screen.Width);
+            output.WriteWithHangingIndent("", sentence, _screen.Width);
         }
 
         output.WriteLine();
         if (services.Count > 0)
         {
-            services.Format(detail >= TextDetail.Detailed ? int.MaxValue : MostServiceLines).ForEach(output.WriteLine);
+            services.Format(detail >= TextDetail.Detailed ? int.MaxValue : MaxServiceLines).ForEach(output.WriteLine);
             output.WriteLine();
         }
     }
@@ -86,7 +86,7 @@ public sealed class TextReport(
                 .OrderBy(g => g.Key, StringComparer.Ordinal)
                 .Select(g => $"{g.Key} {g.Count()}");
             output.WriteLine(
-                $"{Phrases.Count(notes.Length, "note", "notes")} ({string.Join(", ", byRule)}): {SafeText.MakeSafe(_commands.Scan("-v", "detailed"))}"
+                $"{Phrases.FormatCount(notes.Length, "note", "notes")} ({string.Join(", ", byRule)}): {SafeText.MakeSafe(_commands.FormatScanCommand("-v", "detailed"))}"
             );
             output.WriteLine();
         }
@@ -102,13 +102,13 @@ public sealed class TextReport(
             && !finding.NodeId.StartsWith("domain:", StringComparison.Ordinal)
         );
 
-    private void WriteAccepted(Finding[] judged)
+    private void WriteAccepted(Finding[] analyzed)
     {
-        var accepted = judged.Where(f => f.IsAccepted).ToArray();
+        var accepted = analyzed.Where(f => f.IsAccepted).ToArray();
         foreach (var finding in accepted)
         {
             output.WriteLine($"accepted  {finding.RuleId}  {SafeText.MakeSafe(finding.NodeName)}");
-            output.WriteWrapped("", Words.Describe(finding.Acceptance!));
+            output.WriteWrapped("", DisplayText.Describe(finding.Acceptance!));
         }
 
         if (accepted.Length > 0)
@@ -141,14 +141,15 @@ public sealed class TextReport(
         }
     }
 
-    private void WriteLinks()
+    private void WriteDependencies()
     {
         foreach (var target in _system.Targets)
         {
             foreach (var link in target.Dependencies)
             {
                 var needed = link.Targets.Length > link.Needed ? $"{link.Needed} of " : "";
-                var words = $"{Words.Describe(link.Strength)}, {Words.Describe(link.Access)}, {Words.Describe(link.Phase)}";
+                var words =
+                    $"{DisplayText.Describe(link.Strength)}, {DisplayText.Describe(link.Access)}, {DisplayText.Describe(link.Phase)}";
                 output.WriteWrapped(
                     "link        ",
                     $"{target.Id}: {link.From} → {needed}{string.Join(", ", link.Targets)} ({words})"
@@ -157,7 +158,7 @@ public sealed class TextReport(
                 {
                     output.WriteWrapped(
                         "              ",
-                        $"{Words.Describe(hop.Layer)} {hop.At} {hop.Text} ({Words.Describe(hop.How)})"
+                        $"{DisplayText.Describe(hop.Layer)} {hop.At} {hop.Text} ({DisplayText.Describe(hop.How)})"
                     );
                 }
             }
@@ -171,20 +172,20 @@ public sealed class TextReport(
             var points = assessment.Findings.Count(f =>
                 f.TargetId == target.Id
                 && IsSinglePoint(f)
-                && f is { IsAccepted: false, Level: > FindingLevel.None, Verdict: Verdict.Certain }
+                && f is { IsAccepted: false, Level: > FindingLevel.None, Verdict: OutageCertainty.Certain }
             );
             output.WriteLine(
-                $"Development target {SafeText.MakeSafe(target.Id)}, not analyzed: {Phrases.Count(points, "single point of failure", "single points of failure")}.   "
-                    + SafeText.MakeSafe(_commands.Scan("--target", target.Id))
+                $"Development target {SafeText.MakeSafe(target.Id)}, not analyzed: {Phrases.FormatCount(points, "single point of failure", "single points of failure")}.   "
+                    + SafeText.MakeSafe(_commands.FormatScanCommand("--target", target.Id))
             );
-            if (detail >= TextDetail.Detailed && Words.GetUnreachedNames(target) is [_, ..] unreached)
+            if (detail >= TextDetail.Detailed && DisplayText.GetUnreachedNames(target) is [_, ..] unreached)
             {
-                output.WriteWrapped("", $"No caller found for {Phrases.List(unreached)}");
+                output.WriteWrapped("", $"No caller found for {Phrases.FormatList(unreached)}");
             }
         }
     }
 
-    private void WriteLoad()
+    private void WriteLoadSummary()
     {
         if (_system.Projects.IsEmpty)
         {
@@ -192,40 +193,40 @@ public sealed class TextReport(
         }
 
         var load = LoadSummary.FromProjects(_system.Projects);
-        var reasons = load.ReadFromSourceBecause.Select(r => $"{r.Value} because {r.Key}").ToArray();
+        var reasons = load.SourceFallbacksByReason.Select(r => $"{r.Value} because {r.Key}").ToArray();
         output.WriteWrapped(
             "C#          ",
-            $"{Words.Projects(load)}{(reasons.Length == 0 ? "" : $" ({string.Join(", ", reasons)})")}, "
-                + $"{Phrases.Count(load.Files, "file", "files")}; {Phrases.Count(load.Calls, "call", "calls")} that may be remote: {load.CallsBound} bound, "
+            $"{DisplayText.FormatProjectCounts(load)}{(reasons.Length == 0 ? "" : $" ({string.Join(", ", reasons)})")}, "
+                + $"{Phrases.FormatCount(load.Files, "file", "files")}; {Phrases.FormatCount(load.Calls, "call", "calls")} that may be remote: {load.CallsBound} bound, "
                 + $"{load.CallsMatchedByName} matched by name, {load.Calls - load.CallsBound - load.CallsMatchedByName} unresolved; "
-                + $"{_system.Coverage.EndpointsResolved} of {Phrases.Count(_system.Coverage.Endpoints, "endpoint", "endpoints")} resolved; "
+                + $"{_system.Coverage.EndpointsResolved} of {Phrases.FormatCount(_system.Coverage.Endpoints, "endpoint", "endpoints")} resolved; "
                 + $"packages: {load.PackagesStubbed} from bundled reference assemblies, {load.PackagesMissing} not found"
         );
     }
 
     private void WriteCoverage()
     {
-        var judged = _system.JudgedTargets.ToArray();
+        var analyzed = _system.AnalyzedTargets.ToArray();
         var coverage = _system.Coverage;
-        var share = coverage.Share is null ? "not applicable" : Words.Known(coverage.Share);
+        var share = coverage.Share is null ? "not applicable" : DisplayText.FormatCoverage(coverage.Share);
         output.WriteLine(
-            $"Coverage {share}: {Phrases.Count(coverage.Endpoints - coverage.EndpointsResolved, "endpoint", "endpoints")} unresolved, "
-                + $"{Phrases.Count(coverage.Values - coverage.ValuesKnown, "value", "values")} unknown, {Phrases.Count(coverage.InputsNotRead, "input", "inputs")} not read"
+            $"Coverage {share}: {Phrases.FormatCount(coverage.Endpoints - coverage.EndpointsResolved, "endpoint", "endpoints")} unresolved, "
+                + $"{Phrases.FormatCount(coverage.Values - coverage.ValuesKnown, "value", "values")} unknown, {Phrases.FormatCount(coverage.InputsNotRead, "input", "inputs")} not read"
         );
         if (detail < TextDetail.Detailed)
         {
             return;
         }
 
-        WriteLoad();
-        foreach (var endpoint in judged.SelectMany(t => t.Unlinked))
+        WriteLoadSummary();
+        foreach (var endpoint in analyzed.SelectMany(t => t.Unlinked))
         {
-            output.WriteWrapped(endpoint.IsProject ? "not deployed  " : "unresolved  ", Words.Describe(endpoint));
+            output.WriteWrapped(endpoint.IsProject ? "not deployed  " : "unresolved  ", DisplayText.Describe(endpoint));
         }
 
-        foreach (var unknown in judged.SelectMany(t => t.Unknowns))
+        foreach (var unknown in analyzed.SelectMany(t => t.Unknowns))
         {
-            output.WriteWrapped("unknown     ", Words.Describe(unknown));
+            output.WriteWrapped("unknown     ", DisplayText.Describe(unknown));
         }
 
         foreach (var same in _system.Gaps.GroupBy(g => (g.Kind == GapKind.Note, g.Reason)))

@@ -12,20 +12,20 @@ internal static class WrappedText
 
     /// <summary>Writes indented text after a label, wrapped at the default width.</summary>
     public static void WriteWrapped(this TextWriter output, string label, string text) =>
-        output.WriteFilled(Indent + label, text, Width);
+        output.WriteWithHangingIndent(Indent + label, text, Width);
 
     /// <summary>Writes the lines that <see cref="Wrap"/> returns.</summary>
-    public static void WriteFilled(this TextWriter output, string head, string text, int width) =>
-        Wrap(head, text, width).ForEach(output.WriteLine);
+    public static void WriteWithHangingIndent(this TextWriter output, string prefix, string text, int width) =>
+        Wrap(prefix, text, width).ForEach(output.WriteLine);
 
     /// <summary>Sanitizes and wraps text. The first line starts with the prefix; the others are indented by its length.</summary>
-    public static List<string> Wrap(string head, string text, int width)
+    public static List<string> Wrap(string prefix, string text, int width)
     {
         var lines = new List<string>();
         var line = new StringBuilder();
         foreach (var word in SafeText.MakeSafe(text, 2000).Split(' '))
         {
-            if (line.Length > 0 && head.Length + line.Length + 1 + word.Length > width)
+            if (line.Length > 0 && prefix.Length + line.Length + 1 + word.Length > width)
             {
                 EndLine();
             }
@@ -38,7 +38,7 @@ internal static class WrappedText
 
         void EndLine()
         {
-            lines.Add((lines.Count == 0 ? head : new string(' ', head.Length)) + line);
+            lines.Add((lines.Count == 0 ? prefix : new string(' ', prefix.Length)) + line);
             line.Clear();
         }
     }

@@ -27,16 +27,16 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     public Assessment MoveFindings(Assessment compared)
     {
         var calls = compared
-            .System.JudgedTargets.SelectMany(t => t.Dependencies, (target, dependency) => (target.Id, dependency))
+            .System.AnalyzedTargets.SelectMany(t => t.Dependencies, (target, dependency) => (target.Id, dependency))
             .SelectMany(call => call.dependency.Targets, (call, called) => (Key: ((string?)call.Id, called), call.dependency))
             .ToLookup(call => call.Key, call => call.dependency);
         var moved = compared
-            .Changes!.Notable.Where(c => c.Kind <= ChangeKind.Worse)
+            .Changes!.NotableChanges.Where(c => c.Kind <= FindingChangeKind.Worse)
             .Select(c => c.Now!)
             .DistinctBy(f => f.Fingerprint)
             .ToDictionary(
                 f => f.Fingerprint,
-                f => FindChangedLine(f.Chain.Prepend(f.Place)) ?? FindChangedLine(GetCallEvidence(f)),
+                f => FindChangedLine(f.Chain.Prepend(f.PrimaryEvidence)) ?? FindChangedLine(GetCallEvidence(f)),
                 StringComparer.Ordinal
             );
         return compared with
@@ -128,7 +128,7 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
             return _hunks[path] = [];
         }
 
-        var before = Git.Ask(request.Folder, "cat-file", "blob", $"{commit}:./{path}") ?? "";
+        var before = Git.Run(request.Folder, "cat-file", "blob", $"{commit}:./{path}") ?? "";
         return _hunks[path] = before == now ? [] : [.. HunkHeader.Matches(CompareTexts(before, now)).Select(ParseHunk)];
     }
 }

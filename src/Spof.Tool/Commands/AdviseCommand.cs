@@ -20,23 +20,23 @@ internal static class AdviseCommand
         {
             Description = "A YAML file with the costs of changes. Default: relative units.",
         };
-        top.AtLeast(1);
-        budget.AtLeast(0);
+        top.RequireAtLeast(1);
+        budget.RequireAtLeast(0);
         var command = new Command("advise", "Recommend what to fix first") { top, budget, prices };
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var list = parsed.GetValue(prices) is { } file
-                ? PriceFile.Read(file, await File.ReadAllTextAsync(NamedPath.Check(file), cancellationToken))
+            var priceList = parsed.GetValue(prices) is { } file
+                ? PriceFile.Read(file, await File.ReadAllTextAsync(CommandLinePath.Validate(file), cancellationToken))
                 : PriceList.Default;
-            var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
-            var json = new AdviceJson(list.Unit);
-            foreach (var target in assessment.System.JudgedTargets)
+            var assessment = await source.LoadAnalyzableAsync(parsed, stderr, cancellationToken);
+            var json = new AdviceJson(priceList.Unit);
+            foreach (var target in assessment.System.AnalyzedTargets)
             {
-                var (advice, plan) = SystemAnalyzer.Advise(
+                var (advice, plan) = SystemAnalyzer.RecommendFixes(
                     assessment,
                     target.Id,
-                    list,
+                    priceList,
                     parsed.GetValue(budget),
                     cancellationToken
                 );
@@ -46,11 +46,13 @@ internal static class AdviseCommand
                 }
                 else
                 {
-                    new AdviceReport(stdout, target, list.Unit, source.Next(parsed), source.Output.GetScreen(parsed)).Write(
-                        advice,
-                        parsed.GetValue(top),
-                        plan
-                    );
+                    new AdviceReport(
+                        stdout,
+                        target,
+                        priceList.Unit,
+                        source.GetFollowUpCommands(parsed),
+                        source.Output.GetTerminalStyle(parsed)
+                    ).Write(advice, parsed.GetValue(top), plan);
                 }
             }
 

@@ -29,10 +29,10 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     }
 
     /// <summary>Returns the builder of follow-up commands for the same system.</summary>
-    public NextCommands Next(ParseResult parsed) => Scan.Next(parsed, parsed.GetValue(_from));
+    public FollowUpCommands GetFollowUpCommands(ParseResult parsed) => Scan.CreateNextCommands(parsed, parsed.GetValue(_from));
 
     /// <summary>Returns the scan request that the options describe, even if the assessment is read from a file.</summary>
-    public ScanRequest Request(ParseResult parsed) => Scan.Request(parsed);
+    public ScanRequest CreateScanRequest(ParseResult parsed) => Scan.CreateRequest(parsed);
 
     /// <summary>Reads the result file of an earlier scan.</summary>
     /// <exception cref="UserError">The file is not a scan result.</exception>
@@ -40,9 +40,9 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     {
         try
         {
-            using var stream = File.OpenRead(NamedPath.Check(path));
+            using var stream = File.OpenRead(CommandLinePath.Validate(path));
             var result = SpofJson.Read(stream);
-            return Analysis.WhatIf.CanTryAllAdvice(result)
+            return Analysis.FailureSimulator.CanSimulateAllAdvice(result)
                 ? result
                 : throw new JsonException("It recommends a fix that its system does not allow.");
         }
@@ -58,28 +58,39 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         (await ReadAsync(parsed, stderr, cancellationToken)).Assessment;
 
     /// <summary>Loads the assessment for a command that requires a target with running components.</summary>
-    /// <exception cref="NothingToAnalyse">No selected target has anything to analyze.</exception>
+    /// <exception cref="NothingToAnalyzeException">No selected target has anything to analyze.</exception>
     /// <inheritdoc cref="LoadAsync"/>
-    public async Task<Assessment> LoadRunningAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
+    public async Task<Assessment> LoadAnalyzableAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
-        var (assessment, asked) = await ReadAsync(parsed, stderr, cancellationToken);
-        var named = parsed.GetValue(Scan.Target);
-        var judged = assessment
-            .System.Targets.Where(t => named is null ? t.Role == TargetRole.Judged : t.Id == named || t.Name == named)
+        var (assessment, projectFileName) = await ReadAsync(parsed, stderr, cancellationToken);
+        var targetName = parsed.GetValue(Scan.TargetOption);
+        var selectedTargets = assessment
+            .System.Targets.Where(t =>
+                targetName is null ? t.Role == TargetRole.Judged : t.Id == targetName || t.Name == targetName
+            )
             .ToArray();
-        return NothingToAnalyse.BecauseNothingRuns(assessment.System, judged, asked) is { } reason
-            ? throw new NothingToAnalyse(reason)
+        return
+            NothingToAnalyzeException.FindReasonDeploymentCannotBeAnalyzed(assessment.System, selectedTargets, projectFileName)
+                is { } reason
+            ? throw new NothingToAnalyzeException(reason)
             : assessment;
     }
 
     /// <summary>Runs a complete default scan, for a command that removes the entries that the scan does not find.</summary>
     /// <exception cref="UserError">An option or an unread input could cause a finding to be missing.</exception>
-    public async Task<Assessment> LoadWholeAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
+    public async Task<Assessment> LoadCompleteAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
-        string[] harmless = [Scan.Root.Name, Scan.Config.Name, Scan.Now.Name, Scan.Exact.Name, Scan.BinaryLog.Name];
+        string[] allowedOptions =
+        [
+            Scan.RootOption.Name,
+            Scan.ConfigOption.Name,
+            Scan.CurrentDateOption.Name,
+            Scan.ExactEvaluationOption.Name,
+            Scan.BinaryLogOption.Name,
+        ];
         var option = parsed.GetValue(_from) is not null
             ? _from.Name
-            : Next(parsed).Options.Select(o => o.Name).Except(harmless).FirstOrDefault();
+            : GetFollowUpCommands(parsed).Options.Select(o => o.Name).Except(allowedOptions).FirstOrDefault();
         if (option is not null)
         {
             throw new UserError(
@@ -89,13 +100,13 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
 
         var assessment = await LoadAsync(parsed, stderr, cancellationToken);
         if (
-            assessment.Basis == AnswerBasis.TooLittle
+            assessment.Basis == AssessmentBasis.TooLittle
             || assessment.System.Inputs.IsEmpty
             || assessment.System.Gaps.Any(g => g.IsError)
         )
         {
             throw new UserError(
-                $"Nothing was removed, because some inputs are invalid or were not read. Run: {Next(parsed).Doctor()}"
+                $"Nothing was removed, because some inputs are invalid or were not read. Run: {GetFollowUpCommands(parsed).FormatDoctorCommand()}"
             );
         }
 
@@ -117,7 +128,10 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         }
 
         using var progress = new ProgressLine(stderr, enabled: !Scan.IsSilent(parsed));
-        var request = Request(parsed);
-        return (await Scanning.Scan.RunAsync(request, progress, cancellationToken), Path.GetFileName(request.ProjectFile));
+        var request = CreateScanRequest(parsed);
+        return (
+            await Scanning.ScanPipeline.RunAsync(request, progress, cancellationToken),
+            Path.GetFileName(request.ProjectFile)
+        );
     }
 }

@@ -11,20 +11,24 @@ internal static class BaselineCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var (created, pruned) = (new AssessmentSource(), new AssessmentSource());
+        var (createSource, pruneSource) = (new AssessmentSource(), new AssessmentSource());
         var create = new Command(
             "create",
-            $"Write the current findings to {EarlierState.UsualFile}, or to the file that spof.yml names"
+            $"Write the current findings to {BaselineLoader.DefaultBaselineFile}, or to the file that spof.yml names"
         );
-        created.AddTo(create);
-        create.SetAnswer(created.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        createSource.AddTo(create);
+        create.SetActionWithTimeout(createSource.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var held = await RepositoryFile.LockAsync(created.Scan.Place(parsed).Root, stderr, cancellationToken);
-            var request = created.Request(parsed);
-            var baseline = BaselineBuilder.Build(await created.LoadAsync(parsed, stderr, cancellationToken));
+            using var repositoryLock = await RepositoryFile.LockAsync(
+                createSource.Scan.ResolvePaths(parsed).Root,
+                stderr,
+                cancellationToken
+            );
+            var request = createSource.CreateScanRequest(parsed);
+            var baseline = BaselineBuilder.Build(await createSource.LoadAsync(parsed, stderr, cancellationToken));
             Write(request.BaselineFile, baseline);
-            var file = RepositoryFile.Shown(request.BaselineFile);
-            if (created.Output.IsJson(parsed))
+            var file = RepositoryFile.GetDisplayPath(request.BaselineFile);
+            if (createSource.Output.IsJson(parsed))
             {
                 JsonReports.Write(stdout, new() { ["file"] = file, ["findings"] = baseline.Findings.Length });
                 return (int)ExitCode.Passed;
@@ -32,25 +36,34 @@ internal static class BaselineCommand
 
             stdout.WriteLine($"{file}: {baseline.Findings.Length} recorded. Commit this file.");
             stdout.Write(
-                request.Settings.Baseline is null
-                    ? $"To use it, pass --new-only or add 'gate: {{ baseline: {EarlierState.UsualFile} }}' to spof.yml.{stdout.NewLine}"
+                request.Settings.BaselinePath is null
+                    ? $"To use it, pass --new-only or add 'gate: {{ baseline: {BaselineLoader.DefaultBaselineFile} }}' to spof.yml.{stdout.NewLine}"
                     : ""
             );
             return (int)ExitCode.Passed;
         });
 
         var prune = new Command("prune", "Remove resolved findings from the baseline, so they fail the gate if they return");
-        pruned.AddTo(prune);
-        prune.SetAnswer(pruned.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        pruneSource.AddTo(prune);
+        prune.SetActionWithTimeout(pruneSource.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var held = await RepositoryFile.LockAsync(pruned.Scan.Place(parsed).Root, stderr, cancellationToken);
-            var file = pruned.Request(parsed).BaselineFile;
-            var baseline = EarlierState.FromFile(file);
-            var changes = Comparison.Compare(await pruned.LoadWholeAsync(parsed, stderr, cancellationToken), baseline).Changes!;
-            KnownFinding[] gone = [.. changes.Findings.Where(c => c.Kind == ChangeKind.Gone).Select(c => c.Before!)];
-            Write(file, baseline with { Findings = [.. baseline.Findings.Except(gone)] });
-            var (shown, left) = (RepositoryFile.Shown(file), baseline.Findings.Length - gone.Length);
-            if (pruned.Output.IsJson(parsed))
+            using var repositoryLock = await RepositoryFile.LockAsync(
+                pruneSource.Scan.ResolvePaths(parsed).Root,
+                stderr,
+                cancellationToken
+            );
+            var file = pruneSource.CreateScanRequest(parsed).BaselineFile;
+            var baseline = BaselineLoader.LoadFile(file);
+            var changes = BaselineComparison
+                .Compare(await pruneSource.LoadCompleteAsync(parsed, stderr, cancellationToken), baseline)
+                .Changes!;
+            BaselineFinding[] resolved =
+            [
+                .. changes.Findings.Where(c => c.Kind == FindingChangeKind.Gone).Select(c => c.Before!),
+            ];
+            Write(file, baseline with { Findings = [.. baseline.Findings.Except(resolved)] });
+            var (shown, left) = (RepositoryFile.GetDisplayPath(file), baseline.Findings.Length - resolved.Length);
+            if (pruneSource.Output.IsJson(parsed))
             {
                 JsonReports.Write(
                     stdout,
@@ -58,13 +71,13 @@ internal static class BaselineCommand
                     {
                         ["file"] = shown,
                         ["findings"] = left,
-                        ["removed"] = gone.Length,
+                        ["removed"] = resolved.Length,
                     }
                 );
             }
             else
             {
-                stdout.WriteLine($"{shown}: {gone.Length} removed, {left} left.");
+                stdout.WriteLine($"{shown}: {resolved.Length} removed, {left} left.");
             }
 
             return (int)ExitCode.Passed;

@@ -15,7 +15,7 @@ internal sealed class BaselineOptions(ScanOptions scan)
     };
     private readonly Option<bool> _newOnly = new("--new-only")
     {
-        Description = $"Show only the differences from the baseline. Default baseline: {EarlierState.UsualFile}.",
+        Description = $"Show only the differences from the baseline. Default baseline: {BaselineLoader.DefaultBaselineFile}.",
     };
     private readonly Option<string?> _since = new("--since")
     {
@@ -32,16 +32,17 @@ internal sealed class BaselineOptions(ScanOptions scan)
     /// <summary>
     /// Returns true if --baseline or --since is set, so that the result may depend on more than the scanned files.
     /// </summary>
-    public bool IsNamed(ParseResult parsed) => (parsed.GetValue(_baseline) ?? parsed.GetValue(_since)) is not null;
+    public bool HasExplicitBaseline(ParseResult parsed) => (parsed.GetValue(_baseline) ?? parsed.GetValue(_since)) is not null;
 
-    public bool ShowsNewOnly(ParseResult parsed, SpofSettings settings) =>
-        !parsed.GetValue(_ignore) && (parsed.GetValue(_newOnly) || parsed.GetValue(_since) is not null || settings.NewOnly);
+    public bool ShouldShowNewOnly(ParseResult parsed, SpofSettings settings) =>
+        !parsed.GetValue(_ignore)
+        && (parsed.GetValue(_newOnly) || parsed.GetValue(_since) is not null || settings.ShouldReportOnlyNewFindings);
 
     /// <summary>Loads the baseline that the options or settings select. Returns null if none is requested.</summary>
     /// <exception cref="UserError">The options conflict, or the baseline cannot be loaded.</exception>
-    public async Task<EarlierVersion?> LoadAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
+    public async Task<BaselineVersion?> LoadAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
     {
-        var earlier = scan.Earlier(parsed, cancellationToken);
+        var earlier = scan.CreateEarlierState(parsed, cancellationToken);
         if (parsed.GetValue(_ignore))
         {
             return null;
@@ -50,10 +51,10 @@ internal sealed class BaselineOptions(ScanOptions scan)
         return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
         {
             (not null, not null) => throw new UserError("Use either --baseline or --since, not both."),
-            ({ } named, _) => await earlier.FromFileOrCommitAsync(named),
-            (_, { } since) => await earlier.FromCommitAsync(since, fromMergeBase: true),
-            _ => request.Settings.Baseline is not null || ShowsNewOnly(parsed, request.Settings)
-                ? new(EarlierState.FromFile(request.BaselineFile))
+            ({ } named, _) => await earlier.LoadFileOrCommitAsync(named),
+            (_, { } since) => await earlier.LoadCommitAsync(since, fromMergeBase: true),
+            _ => request.Settings.BaselinePath is not null || ShouldShowNewOnly(parsed, request.Settings)
+                ? new(BaselineLoader.LoadFile(request.BaselineFile))
                 : null,
         };
     }

@@ -9,7 +9,9 @@ internal static class CommandHelp
 {
     private const int Width = 100;
 
-    private static readonly Dictionary<string, (string Command, string Description)[]> Examples = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, (string Command, string Description)[]> ExamplesByCommand = new(
+        StringComparer.Ordinal
+    )
     {
         ["scan"] =
         [
@@ -77,7 +79,7 @@ internal static class CommandHelp
     };
 
     /// <summary>The groups of the overview. Every command must be in one of them.</summary>
-    private static readonly (string Heading, string[] Commands)[] Groups =
+    private static readonly (string Heading, string[] Commands)[] CommandGroups =
     [
         ("Everyday commands:", ["scan", "fail", "explain", "advise", "routes", "doctor"]),
         ("Changes and CI:", ["init", "diff", "watch", "baseline", "risk"]),
@@ -86,7 +88,7 @@ internal static class CommandHelp
         ("Reference:", ["rules", "config", "completions"]),
     ];
 
-    private static readonly (string Command, string Description)[] FirstExamples =
+    private static readonly (string Command, string Description)[] OverviewExamples =
     [
         ("spof scan", "Scan the current folder"),
         ("spof scan -o report.html", "Also write the HTML report"),
@@ -106,7 +108,7 @@ internal static class CommandHelp
     public static void AddTo(RootCommand root)
     {
         var option = root.Options.OfType<HelpOption>().Single();
-        option.Action = new Help((HelpAction)option.Action!);
+        option.Action = new ExtendedHelpAction((HelpAction)option.Action!);
     }
 
     /// <summary>Writes the help of <c>spof</c> itself: the commands in groups, the everyday ones first.</summary>
@@ -119,16 +121,16 @@ internal static class CommandHelp
         output.WriteLine();
         var descriptions = root.Subcommands.ToDictionary(command => command.Name, command => command.Description ?? "");
         var width = descriptions.Keys.Max(name => name.Length);
-        foreach (var (heading, names) in Groups)
+        foreach (var (heading, names) in CommandGroups)
         {
-            Write(output, heading, [.. names.Select(name => (name.PadRight(width), descriptions[name]))]);
+            WriteSection(output, heading, [.. names.Select(name => (name.PadRight(width), descriptions[name]))]);
         }
 
-        Write(output, "Examples:", FirstExamples);
+        WriteSection(output, "Examples:", OverviewExamples);
         output.WriteLine("Run 'spof <command> --help' for options and exit codes, or 'spof --version' for the version.");
     }
 
-    private static void Write(TextWriter output, string heading, (string Left, string Right)[] rows)
+    private static void WriteSection(TextWriter output, string heading, (string Left, string Right)[] rows)
     {
         output.WriteLine(heading);
         var width = rows.Max(r => r.Left.Length);
@@ -141,7 +143,7 @@ internal static class CommandHelp
     }
 
     /// <summary>Writes the default help, followed by examples and exit codes.</summary>
-    private sealed class Help(HelpAction usual) : SynchronousCommandLineAction
+    private sealed class ExtendedHelpAction(HelpAction defaultAction) : SynchronousCommandLineAction
     {
         public override bool ClearsParseErrors => true;
 
@@ -154,15 +156,19 @@ internal static class CommandHelp
                 return (int)ExitCode.Passed;
             }
 
-            usual.MaxWidth = Width;
-            var result = usual.Invoke(parseResult);
-            var commandName = Misspelled.FullName(parseResult.CommandResult.Command).Split(' ').ElementAtOrDefault(1) ?? "";
-            if (Examples.TryGetValue(commandName, out var examples))
+            defaultAction.MaxWidth = Width;
+            var result = defaultAction.Invoke(parseResult);
+            var commandName = CommandLineTypos
+                .GetFullCommandName(parseResult.CommandResult.Command)
+                .Split(' ')
+                .ElementAtOrDefault(1)
+                ?? "";
+            if (ExamplesByCommand.TryGetValue(commandName, out var examples))
             {
-                Write(output, "Examples:", examples);
+                WriteSection(output, "Examples:", examples);
             }
 
-            Write(output, "Exit codes:", ExitCodes);
+            WriteSection(output, "Exit codes:", ExitCodes);
             return result;
         }
     }

@@ -10,18 +10,18 @@ namespace Spof.Tool.Commands;
 /// <summary>Defines <c>spof config</c>, which shows the effective settings of a scan and their origins.</summary>
 internal static class ConfigCommand
 {
-    private static readonly (string Key, string Value)[] Defaults =
+    private static readonly (string Key, string Value)[] DefaultSettings =
     [
         ("inputs.environment", "Production"),
         ("gate.failOn", "error"),
-        ("gate.coverage", $"{Assessment.UsualLeastCoverage}"),
+        ("gate.coverage", $"{Assessment.DefaultMinimumCoverage}"),
         ("gate.budget", "false"),
         ("gate.newOnly", "false"),
     ];
 
     public static Command Create(TextWriter stdout)
     {
-        var (options, failOn) = (new ScanOptions(), ScanCommand.FailOnOption());
+        var (options, failOn) = (new ScanOptions(), ScanCommand.CreateFailOnOption());
         var baselines = new BaselineOptions(options);
         var origin = new Option<bool>("--origin")
         {
@@ -32,24 +32,26 @@ internal static class ConfigCommand
         options.AddTo(show);
         show.SetAction(parsed =>
         {
-            var request = options.Request(parsed);
-            var file = parsed.GetValue(options.NoConfig)
+            var request = options.CreateRequest(parsed);
+            var file = parsed.GetValue(options.NoConfigOption)
                 ? null
-                : SettingsFile.Locate(parsed.GetValue(options.Config), request.Folder, request.Root);
-            var given =
+                : SettingsFile.Locate(parsed.GetValue(options.ConfigOption), request.Folder, request.Root);
+            var fromOptions =
                 from option in show.Options
                 let result = parsed.GetResult(option)
                 where option != origin && option.Name != PathOptions.OptionName && !options.Output.All.Contains(option)
                 where result is { Implicit: false }
                 let value = FormatOptionValue(result)
-                select (Key: KeyOf(option), Value: value, Origin: GetOptionOrigin(option, value));
-            var stated = Leaves(
-                file is null ? null : YamlValues.ReadOne(RepositoryFile.Shown(file), SettingsFile.Read(file, request.Root)),
+                select (Key: GetSettingKey(option), Value: value, Origin: GetOptionOrigin(option, value));
+            var fromFile = FlattenYaml(
+                file is null
+                    ? null
+                    : YamlValues.ParseSingleDocument(RepositoryFile.GetDisplayPath(file), SettingsFile.Read(file, request.Root)),
                 ""
             );
-            var rows = given
-                .Concat(stated)
-                .Concat(Defaults.Select(d => (d.Key, d.Value, Origin: "default")))
+            var rows = fromOptions
+                .Concat(fromFile)
+                .Concat(DefaultSettings.Select(d => (d.Key, d.Value, Origin: "default")))
                 .DistinctBy(row => row.Key);
             if (options.Output.IsJson(parsed))
             {
@@ -78,20 +80,20 @@ internal static class ConfigCommand
     private static string FormatOptionValue(OptionResult result) =>
         result.Tokens.Count == 0
             ? "true"
-            : string.Join(", ", result.Tokens.Select(token => ScanOptions.WithoutSecrets(token.Value)));
+            : string.Join(", ", result.Tokens.Select(token => ScanOptions.MaskSecrets(token.Value)));
 
     /// <summary>Returns the name of the environment variable that supplied an option's value, or "command line".</summary>
     private static string GetOptionOrigin(Option option, string value)
     {
-        var variable = EnvironmentOptions.VariableOf(option);
+        var variable = EnvironmentOptions.GetVariableName(option);
         var isFromVariable =
             Environment.GetEnvironmentVariable(variable) is { } variableValue
-            && (ScanOptions.WithoutSecrets(variableValue) == value || option is Option<bool>);
+            && (ScanOptions.MaskSecrets(variableValue) == value || option is Option<bool>);
         return isFromVariable ? variable : "command line";
     }
 
     /// <summary>Returns the <c>spof.yml</c> key that an option overrides, or the option's name if there is none.</summary>
-    private static string KeyOf(Option option) =>
+    private static string GetSettingKey(Option option) =>
         option.Name switch
         {
             "--environment" => "inputs.environment",
@@ -101,14 +103,14 @@ internal static class ConfigCommand
             var other => other,
         };
 
-    private static IEnumerable<(string Key, string Value, string Origin)> Leaves(YamlNode? node, string key) =>
+    private static IEnumerable<(string Key, string Value, string Origin)> FlattenYaml(YamlNode? node, string key) =>
         node switch
         {
             YamlMapping => node.Entries.SelectMany(entry =>
-                Leaves(entry.Value, key.Length == 0 ? entry.Key : $"{key}.{entry.Key}")
+                FlattenYaml(entry.Value, key.Length == 0 ? entry.Key : $"{key}.{entry.Key}")
             ),
-            YamlSequence => node.Items.SelectMany((item, i) => Leaves(item, $"{key}[{i}]")),
-            { IsNull: false, Text: { } text } => [(key, ScanOptions.WithoutSecrets(text), $"{node.At}")],
+            YamlSequence => node.Items.SelectMany((item, i) => FlattenYaml(item, $"{key}[{i}]")),
+            { IsNull: false, Text: { } text } => [(key, ScanOptions.MaskSecrets(text), $"{node.At}")],
             _ => [],
         };
 }

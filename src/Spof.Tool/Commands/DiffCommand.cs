@@ -23,44 +23,49 @@ internal static class DiffCommand
         {
             Description = "Compare with the last commit that <base> shares with the current branch.",
         };
-        var when = OutputOptions.CommentOption();
+        var when = OutputOptions.CreateCommentWhenOption();
         var command = new Command("diff", "Show what a change makes worse or better") { before, after, mergeBase, when };
         options.AddTo(command);
-        command.SetAnswer(options.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(options.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var request = options.Request(parsed);
-            var earlier = options.Earlier(parsed, cancellationToken);
+            var request = options.CreateRequest(parsed);
+            var baselineLoader = options.CreateEarlierState(parsed, cancellationToken);
             var version = parsed.GetValue(mergeBase)
-                ? await earlier.FromCommitAsync(parsed.GetValue(before)!, fromMergeBase: true)
-                : await earlier.FromFileOrCommitAsync(parsed.GetValue(before)!);
+                ? await baselineLoader.LoadCommitAsync(parsed.GetValue(before)!, fromMergeBase: true)
+                : await baselineLoader.LoadFileOrCommitAsync(parsed.GetValue(before)!);
             var head = options.Input.GetNames(parsed) is [var name] ? name : null;
             var now = head is null
-                ? await Scan.RunAsync(request, null, cancellationToken)
-                : (await earlier.FromFileOrCommitAsync(head)).Baseline.Source
+                ? await ScanPipeline.RunAsync(request, null, cancellationToken)
+                : (await baselineLoader.LoadFileOrCommitAsync(head)).Baseline.Source
                     ?? throw new UserError(
                         $"'{head}' does not contain a system. Use a commit that does, or the result of a scan."
                     );
             if (now.System.Inputs.IsEmpty && version.Baseline is { Findings.IsEmpty: true, Components.IsEmpty: true })
             {
-                throw new NothingToAnalyse("Nothing to analyze: neither side has a C# project or a manifest.");
+                throw new NothingToAnalyzeException("Nothing to analyze: neither side has a C# project or a manifest.");
             }
 
             var compared = head is null
                 ? await version.CompareAsync(now, request, cancellationToken)
-                : Comparison.Compare(now, version.Baseline);
+                : BaselineComparison.Compare(now, version.Baseline);
             switch (options.Output.GetFormat(parsed))
             {
                 case FormatOptions.Json:
-                    stdout.WriteLine(ChangeReport.Json(compared));
+                    stdout.WriteLine(ChangeReport.FormatJson(compared));
                     break;
                 case "md":
-                    new MarkdownReport(compared, new(CommandLine.Version, PathPrefix: request.Prefix)).WriteComment(
+                    new MarkdownReport(compared, new(CommandLine.Version, PathPrefix: request.FolderPathPrefix)).WriteComment(
                         stdout,
                         parsed.GetValue(when)
                     );
                     break;
                 default:
-                    ChangeReport.WriteText(stdout, compared, options.Output.GetScreen(parsed), options.Detail(parsed));
+                    ChangeReport.WriteText(
+                        stdout,
+                        compared,
+                        options.Output.GetTerminalStyle(parsed),
+                        options.GetTextDetail(parsed)
+                    );
                     break;
             }
 

@@ -10,21 +10,21 @@ internal static class DoctorCommand
         var source = new AssessmentSource();
         var command = new Command("doctor", "Show what the scan could not read or resolve, and how to fix it");
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
-            var checks = SystemChecks.CheckSystem(assessment.System, source.Next(parsed));
+            var checks = DoctorChecks.CheckSystem(assessment.System, source.GetFollowUpCommands(parsed));
             if (source.Output.IsJson(parsed))
             {
-                stdout.WriteLine(DoctorJson.Text(checks));
+                stdout.WriteLine(DoctorJson.Serialize(checks));
             }
             else
             {
                 DoctorReport.Write(
                     stdout,
                     checks,
-                    source.Scan.Detail(parsed) >= TextDetail.Detailed,
-                    source.Output.GetScreen(parsed)
+                    source.Scan.GetTextDetail(parsed) >= TextDetail.Detailed,
+                    source.Output.GetTerminalStyle(parsed)
                 );
             }
 

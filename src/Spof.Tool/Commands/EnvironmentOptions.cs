@@ -8,15 +8,16 @@ namespace Spof.Tool.Commands;
 /// </summary>
 internal static class EnvironmentOptions
 {
-    public static string VariableOf(Option option) => "SPOF_" + option.Name.TrimStart('-').Replace('-', '_').ToUpperInvariant();
+    public static string GetVariableName(Option option) =>
+        "SPOF_" + option.Name.TrimStart('-').Replace('-', '_').ToUpperInvariant();
 
     /// <summary>Returns the arguments plus the options that only environment variables set.</summary>
-    public static string[] AddTo(string[] args, ParseResult parsed)
+    public static string[] AddToArguments(string[] args, ParseResult parsed)
     {
         var end = Array.IndexOf(args, "--") is >= 0 and var escape ? escape : args.Length;
         var added =
             from option in parsed.CommandResult.Command.Options
-            let value = Environment.GetEnvironmentVariable(VariableOf(option))
+            let value = Environment.GetEnvironmentVariable(GetVariableName(option))
             where
                 !string.IsNullOrEmpty(value)
                 // PathOptions reads its own variable, because a path argument overrides it too.

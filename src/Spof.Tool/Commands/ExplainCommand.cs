@@ -8,15 +8,15 @@ internal static class ExplainCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var what = new Argument<string>("id")
+        var idArgument = new Argument<string>("id")
         {
             Description = "A name such as orders-db, a rule ID such as SPOF7001, or 8 or more characters of a fingerprint.",
         };
-        var command = new Command("explain", "Explain a component, a finding or a rule") { what };
+        var command = new Command("explain", "Explain a component, a finding or a rule") { idArgument };
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var id = parsed.GetValue(what)!;
+            var id = parsed.GetValue(idArgument)!;
             if (RuleBook.Find(id) is { } page)
             {
                 if (source.Output.IsJson(parsed))
@@ -25,7 +25,7 @@ internal static class ExplainCommand
                 }
                 else
                 {
-                    new RulePageText(stdout, source.Output.GetScreen(parsed)).Write(page.Markdown);
+                    new RulePageRenderer(stdout, source.Output.GetTerminalStyle(parsed)).Write(page.Markdown);
                 }
 
                 return (int)ExitCode.Passed;
@@ -37,7 +37,7 @@ internal static class ExplainCommand
             }
 
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
-            var findings = FindingSearch.Find(assessment, id, source.Next(parsed));
+            var findings = FindingSearch.Find(assessment, id, source.GetFollowUpCommands(parsed));
             if (source.Output.IsJson(parsed))
             {
                 FindingJson.Write(stdout, findings);
@@ -49,11 +49,11 @@ internal static class ExplainCommand
             var detailed = own.Length > 0 ? own : findings;
             foreach (var finding in detailed)
             {
-                new FindingReport(stdout, assessment, finding, source.Output.GetScreen(parsed)).Write();
+                new FindingReport(stdout, assessment, finding, source.Output.GetTerminalStyle(parsed)).Write();
                 stdout.WriteLine();
             }
 
-            RelatedFindings.Write(stdout, id, [.. findings.Except(detailed)], source.Next(parsed));
+            RelatedFindings.Write(stdout, id, [.. findings.Except(detailed)], source.GetFollowUpCommands(parsed));
             return (int)ExitCode.Passed;
         });
         return command;

@@ -30,74 +30,87 @@ internal static class FailCommand
         command.Options.Add(fixes);
         command.Options.Add(expect);
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var wanted = source.Scan.Input.GetNames(parsed);
-            if (wanted.Length == 0)
+            var nodeNames = source.Scan.Input.GetNames(parsed);
+            if (nodeNames.Length == 0)
             {
                 throw new UserError("No component is named. Write its name before the path, as in 'spof fail orders-db .'.");
             }
 
-            var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
-            var named = parsed.GetValue(source.Scan.Target);
-            var system = LoadScale.Apply(assessment.System, parsed.GetValue(source.Scan.Load));
-            var targets = system.Targets.Where(t => named is null || t.Id == named || t.Name == named).ToArray();
-            var tried = parsed.GetValue(fixes)!;
+            var assessment = await source.LoadAnalyzableAsync(parsed, stderr, cancellationToken);
+            var targetName = parsed.GetValue(source.Scan.TargetOption);
+            var system = LoadScaler.ScaleLoads(assessment.System, parsed.GetValue(source.Scan.LoadFactorOption));
+            var targets = system.Targets.Where(t => targetName is null || t.Id == targetName || t.Name == targetName).ToArray();
+            var fixIds = parsed.GetValue(fixes)!;
             var found = false;
-            var answers = new List<(DeploymentTarget Target, WhatIfResult Result)>();
+            var results = new List<(DeploymentTarget Target, FailureSimulationResult Result)>();
             var problems = new List<(DeploymentTarget Target, string Text)>();
             foreach (var target in targets)
             {
-                var lost = NodeSearch.FindAll(target, wanted);
-                if (lost.IsEmpty)
+                var failedNodes = NodeSearch.FindAll(target, nodeNames);
+                if (failedNodes.IsEmpty)
                 {
                     continue;
                 }
 
                 found = true;
-                if (tried.Length > 0 && !SupportsAllFixes(system, target, tried))
+                if (fixIds.Length > 0 && !SupportsAllFixes(system, target, fixIds))
                 {
                     continue;
                 }
 
-                var changed = WhatIf.Change(system, target, tried);
-                if (lost.Select(l => l.ProblemIn(changed)).FirstOrDefault(p => p is not null) is { } problem)
+                var changed = FailureSimulator.ApplyFixes(system, target, fixIds);
+                if (failedNodes.Select(l => l.GetValidationError(changed)).FirstOrDefault(p => p is not null) is { } problem)
                 {
                     problems.Add((target, problem));
                 }
                 else
                 {
-                    answers.Add((target, WhatIf.Lose(system, target.Id, [.. lost.Select(l => l.ToLostNode())], tried)));
+                    results.Add(
+                        (
+                            target,
+                            FailureSimulator.SimulateFailure(
+                                system,
+                                target.Id,
+                                [.. failedNodes.Select(l => l.ToLostNode())],
+                                fixIds
+                            )
+                        )
+                    );
                 }
             }
 
             // A problem with an analyzed target is an error, even if another target has a result.
-            if (problems.Count > 0 && (answers.Count == 0 || problems.Exists(p => p.Target.Role == TargetRole.Judged)))
+            if (problems.Count > 0 && (results.Count == 0 || problems.Exists(p => p.Target.Role == TargetRole.Judged)))
             {
                 throw new UserError(string.Join(" ", problems.Select(p => p.Text).Distinct()));
             }
 
-            if (answers.Count == 0)
+            if (results.Count == 0)
             {
-                throw found ? NodeSearch.NoFix(system, targets, wanted, tried) : NodeSearch.NotFound(targets, wanted);
+                throw found
+                    ? NodeSearch.CreateUnsupportedFixError(system, targets, nodeNames, fixIds)
+                    : NodeSearch.CreateNotFoundError(targets, nodeNames);
             }
 
             // Development targets are shown next to analyzed ones only if --target selects them.
-            if (named is null && answers.Exists(a => a.Target.Role == TargetRole.Judged))
+            if (targetName is null && results.Exists(a => a.Target.Role == TargetRole.Judged))
             {
-                answers.RemoveAll(a => a.Target.Role != TargetRole.Judged);
+                results.RemoveAll(a => a.Target.Role != TargetRole.Judged);
             }
 
             if (source.Output.IsJson(parsed))
             {
-                FailJson.Write(stdout, answers);
+                FailCommandJson.Write(stdout, results);
             }
             else
             {
-                foreach (var (target, result) in answers)
+                foreach (var (target, result) in results)
                 {
-                    var showsTarget = answers.Count > 1 || system.JudgedTargets.Skip(1).Any() || target.Role != TargetRole.Judged;
-                    new FailReport(stdout, target, result, source.Output.GetScreen(parsed), new(assessment.System))
+                    var showsTarget =
+                        results.Count > 1 || system.AnalyzedTargets.Skip(1).Any() || target.Role != TargetRole.Judged;
+                    new FailCommandReport(stdout, target, result, source.Output.GetTerminalStyle(parsed), new(assessment.System))
                     {
                         ShowsTarget = showsTarget,
                     }.Write();
@@ -109,28 +122,28 @@ internal static class FailCommand
                 stderr.WriteLine($"spof: Skipped {SafeText.MakeSafe(target.Id)}: {SafeText.MakeSafe(problem)}");
             }
 
-            return (int)(parsed.GetValue(expect) is null ? ExitCode.Passed : GetSurvivalExitCode(answers));
+            return (int)(parsed.GetValue(expect) is null ? ExitCode.Passed : GetSurvivalExitCode(results));
         });
         return command;
     }
 
     private static bool SupportsAllFixes(SystemModel system, DeploymentTarget target, string[] fixIds) =>
-        !fixIds.Except(WhatIf.FixesFor(system, target, NamedNode.AllInTarget(target).Select(n => n.Id))).Any();
+        !fixIds.Except(FailureSimulator.GetFixIds(system, target, NamedNode.GetAllInTarget(target).Select(n => n.Id))).Any();
 
     /// <summary>Returns the exit code for <c>--expect survive</c>, from the worst outcome in the analyzed targets.</summary>
-    private static ExitCode GetSurvivalExitCode(List<(DeploymentTarget Target, WhatIfResult Result)> results)
+    private static ExitCode GetSurvivalExitCode(List<(DeploymentTarget Target, FailureSimulationResult Result)> results)
     {
         var worst = results
             .Where(a => a.Target.Role == TargetRole.Judged)
             .SelectMany(a => a.Result.Outcomes)
-            .Where(o => o.Mode != Mode.Start)
+            .Where(o => o.Mode != OperationMode.Start)
             .Select(o => o.State)
             .DefaultIfEmpty()
             .Max();
         return worst switch
         {
-            < EntryPointState.NotKnown => ExitCode.Passed,
-            EntryPointState.Stopped => ExitCode.Gate,
+            < EntryPointState.Unknown => ExitCode.Passed,
+            EntryPointState.Down => ExitCode.GateFailed,
             _ => ExitCode.Incomplete,
         };
     }

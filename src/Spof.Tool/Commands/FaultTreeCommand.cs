@@ -35,8 +35,8 @@ internal static class FaultTreeCommand
         var noCutSets = new Option<bool>("--no-cut-sets") { Description = "Skip the minimal cut sets." };
         var format = new FormatOptions();
         var timeLimit = TimeLimitOption.Create();
-        order.AtLeast(1);
-        limit.AtLeast(0);
+        order.RequireAtLeast(1);
+        limit.RequireAtLeast(0);
         var command = new Command("faulttree", "Compute the minimal cut sets and probability of an Open-PSA fault tree")
         {
             files,
@@ -48,14 +48,14 @@ internal static class FaultTreeCommand
             timeLimit,
         };
         Array.ForEach(format.All, command.Options.Add);
-        command.SetAnswer(timeLimit, stdout, (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(timeLimit, stdout, (parsed, stdout, cancellationToken) =>
         {
-            var tree = Read(parsed.GetValue(files)!, parsed.GetValue(top));
+            var tree = ReadFaultTree(parsed.GetValue(files)!, parsed.GetValue(top));
             var options = new FaultTreeOptions
             {
                 MaxOrder = parsed.GetValue(order),
-                Probability = !parsed.GetValue(noProbability),
-                CutSets = !parsed.GetValue(noCutSets),
+                ShouldComputeProbability = !parsed.GetValue(noProbability),
+                ShouldFindCutSets = !parsed.GetValue(noCutSets),
             };
             var solution = FaultTreeSolution.Solve(tree, options, cancellationToken);
             if (format.IsJson(parsed))
@@ -69,29 +69,33 @@ internal static class FaultTreeCommand
                 new FaultTreeReport(stdout, solution, options.MaxOrder, parsed.GetValue(limit)).Write();
             }
 
-            var isWhole =
-                (solution.CutSets is not null || !options.CutSets)
-                && (solution.Probability is not null || !options.Probability || tree.Events.Any(e => e.Probability is null));
-            return Task.FromResult((int)(isWhole ? ExitCode.Passed : ExitCode.Incomplete));
+            var isComplete =
+                (solution.CutSets is not null || !options.ShouldFindCutSets)
+                && (
+                    solution.Probability is not null
+                    || !options.ShouldComputeProbability
+                    || tree.Events.Any(e => e.Probability is null)
+                );
+            return Task.FromResult((int)(isComplete ? ExitCode.Passed : ExitCode.Incomplete));
         });
         return command;
     }
 
-    private static FaultTree Read(string[] files, string? top)
+    private static FaultTree ReadFaultTree(string[] files, string? top)
     {
         var streams = new List<Stream>();
         try
         {
             foreach (var file in files)
             {
-                streams.Add(File.OpenRead(NamedPath.Check(file)));
+                streams.Add(File.OpenRead(CommandLinePath.Validate(file)));
             }
 
             return FaultTree.Compile(OpenPsaReader.Read(streams), top);
         }
         catch (FaultTreeException problem)
         {
-            var (source, line) = (files[problem.Place.Source], problem.Place.Line);
+            var (source, line) = (files[problem.Location.InputIndex], problem.Location.Line);
             if (line > 0)
             {
                 throw new UserError($"{source}:{line}: {problem.Message}");

@@ -5,43 +5,45 @@ namespace Spof.Tool.Commands;
 /// <summary>Looks up findings by a fingerprint or by the name of a node or entry point.</summary>
 internal static class FindingSearch
 {
-    private const int ShortestFingerprint = 8;
+    private const int MinFingerprintLength = 8;
 
     /// <summary>
     /// Returns the finding with a fingerprint prefix, or else the findings about the node or entry point with that name.
     /// </summary>
     /// <exception cref="UserError">No finding matches, or the fingerprint prefix is ambiguous.</exception>
-    public static Finding[] Find(Assessment assessment, string id, NextCommands commands)
+    public static Finding[] Find(Assessment assessment, string id, FollowUpCommands commands)
     {
         Finding[] found =
-            id.Length >= ShortestFingerprint && id.All(Uri.IsHexDigit)
+            id.Length >= MinFingerprintLength && id.All(Uri.IsHexDigit)
                 ? [.. assessment.Findings.Where(f => f.Fingerprint.StartsWith(id, StringComparison.OrdinalIgnoreCase))]
                 : [];
         return found.Length switch
         {
-            0 => About(assessment, id, commands),
+            0 => FindByName(assessment, id, commands),
             1 => found,
             _ => throw new UserError($"'{id}' matches {found.Length} findings. Give more characters of the fingerprint."),
         };
     }
 
     /// <summary>Matches an entry point such as "shop shop.example.com/orders" by its full name, one word, or its path.</summary>
-    private static bool IsCalled(string entryPoint, string name) =>
+    private static bool IsEntryPointMatch(string entryPoint, string name) =>
         entryPoint == name
         || entryPoint.Split(' ').Contains(name)
         || (name.StartsWith('/') && entryPoint.EndsWith(name, StringComparison.Ordinal));
 
     /// <summary>Returns the findings that concern a node or take down an entry point, preferring the analyzed targets.</summary>
     /// <exception cref="UserError">The name is unknown, or it has no findings.</exception>
-    private static Finding[] About(Assessment assessment, string name, NextCommands commands)
+    private static Finding[] FindByName(Assessment assessment, string name, FollowUpCommands commands)
     {
         var targets = assessment.System.Targets;
-        var ids = targets.SelectMany(t => WhatIf.Find(t, name), (t, id) => (Target: (string?)t.Id, Id: id)).ToHashSet();
+        var ids = targets
+            .SelectMany(t => FailureSimulator.FindNodeIds(t, name), (t, id) => (Target: (string?)t.Id, Id: id))
+            .ToHashSet();
         var entryPoints = targets
             .SelectMany(
                 t =>
                     t.EntryPoints.Where(e =>
-                        e.Id == name || e.Routes.Prepend(e.Name).Any(route => route == name || IsCalled(route, name))
+                        e.Id == name || e.Routes.Prepend(e.Name).Any(route => route == name || IsEntryPointMatch(route, name))
                     ),
                 (t, e) => (Target: (string?)t.Id, e.Id)
             )
@@ -73,9 +75,11 @@ internal static class FindingSearch
 
         if (ids.Count > 0)
         {
-            throw new UserError($"There are no findings about '{name}'. To see its blast radius, run: {commands.Fail(name)}");
+            throw new UserError(
+                $"There are no findings about '{name}'. To see its blast radius, run: {commands.FormatFailCommand(name)}"
+            );
         }
 
-        throw NodeSearch.NotFound(targets, [name]);
+        throw NodeSearch.CreateNotFoundError(targets, [name]);
     }
 }

@@ -7,13 +7,17 @@ namespace Spof.Tool.Commands;
 /// <summary>Defines <c>spof fleet</c>, which scans a list of repositories in shards that any job scheduler can run.</summary>
 internal static class FleetCommand
 {
-    private const int UsualSeconds = 1800;
-    private const int Slowest = 5;
+    private const int DefaultTimeoutSeconds = 1800;
+    private const int SlowestRepositoriesShown = 5;
 
     public static Command Create(TextWriter stdout, TextWriter stderr) =>
-        new("fleet", "Scan many repositories in parallel shards") { Scan(stdout, stderr), Status(stdout) };
+        new("fleet", "Scan many repositories in parallel shards")
+        {
+            CreateScanCommand(stdout, stderr),
+            CreateStatusCommand(stdout),
+        };
 
-    private static Command Scan(TextWriter stdout, TextWriter stderr)
+    private static Command CreateScanCommand(TextWriter stdout, TextWriter stderr)
     {
         var list = new Option<string>("--repos")
         {
@@ -48,7 +52,7 @@ internal static class FleetCommand
             Description = "Skip repositories whose files, options and spof version are unchanged.",
         };
         var (scan, limit) = (new ScanOptions(), TimeLimitOption.Create());
-        limit.Description = $"The timeout for each repository, in seconds. Default: {UsualSeconds}.";
+        limit.Description = $"The timeout for each repository, in seconds. Default: {DefaultTimeoutSeconds}.";
         var command = new Command("scan", "Write a fragment for each repository in a list")
         {
             list,
@@ -57,34 +61,38 @@ internal static class FleetCommand
             shards,
             jobs,
             resume,
-            scan.Environment,
+            scan.EnvironmentOption,
             scan.LimitFactor,
             limit,
         };
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var part = Shard.Parse(parsed.GetValue(shard), parsed.GetValue(shards), Environment.GetEnvironmentVariable);
+                var currentShard = Shard.Parse(
+                    parsed.GetValue(shard),
+                    parsed.GetValue(shards),
+                    Environment.GetEnvironmentVariable
+                );
                 var parallelism = parsed.GetResult(jobs) is null ? Environment.ProcessorCount : parsed.GetValue(jobs);
                 if (parallelism <= 0)
                 {
                     throw new UserError("--jobs must be a positive number.");
                 }
-                var (all, work) = (RepositoryList.Read(parsed.GetValue(list)!), new WorkFolder(parsed.GetValue(folder)!));
-                work.WriteNames(all.Select(r => r.Name));
+                var (all, work) = (RepositoryList.Read(parsed.GetValue(list)!), new FleetWorkFolder(parsed.GetValue(folder)!));
+                work.WriteRepositoryNames(all.Select(r => r.Name));
                 var worker = new FleetWorker(
                     work,
                     [
-                        .. new[] { scan.Environment, scan.LimitFactor }.SelectMany(option =>
+                        .. new[] { scan.EnvironmentOption, scan.LimitFactor }.SelectMany(option =>
                             parsed.GetValue(option) is { } value ? new[] { option.Name, value } : []
                         ),
                     ],
-                    parsed.GetValue(limit) ?? UsualSeconds,
+                    parsed.GetValue(limit) ?? DefaultTimeoutSeconds,
                     parsed.GetValue(resume)
                 );
-                var outcomes = new List<Outcome>();
+                var outcomes = new List<RepositoryScanOutcome>();
                 await Parallel.ForEachAsync(
-                    part.PartOf(all),
+                    currentShard.SelectRepositories(all),
                     new ParallelOptions { MaxDegreeOfParallelism = parallelism, CancellationToken = cancellationToken },
                     async (repository, stop) =>
                     {
@@ -92,35 +100,40 @@ internal static class FleetCommand
                         lock (outcomes)
                         {
                             outcomes.Add(outcome);
-                            stdout.WriteLine($"{Word(outcome), -9}  {repository.Name}  {SafeText.MakeSafe(detail)}".TrimEnd());
+                            stdout.WriteLine(
+                                $"{FormatOutcome(outcome), -9}  {repository.Name}  {SafeText.MakeSafe(detail)}".TrimEnd()
+                            );
                         }
                     }
                 );
                 var counts = outcomes
                     .CountBy(o => o)
                     .OrderBy(o => o.Key)
-                    .Select(o => $"{o.Value} {Word(o.Key)}")
+                    .Select(o => $"{o.Value} {FormatOutcome(o.Key)}")
                     .DefaultIfEmpty("nothing to do");
-                await stderr.WriteLineAsync($"spof: shard {part.Number}/{part.Count}: {string.Join(", ", counts)}");
-                return (int)(outcomes.Contains(Outcome.Lost) ? ExitCode.Failure : ExitCode.Passed);
+                await stderr.WriteLineAsync(
+                    $"spof: shard {currentShard.Number}/{currentShard.Count}: {string.Join(", ", counts)}"
+                );
+                return (int)(outcomes.Contains(RepositoryScanOutcome.Lost) ? ExitCode.Failure : ExitCode.Passed);
             }
         );
         return command;
 
-        static string Word(Outcome outcome) => outcome.ToString().ToLowerInvariant();
+        static string FormatOutcome(RepositoryScanOutcome outcome) => outcome.ToString().ToLowerInvariant();
     }
 
-    private static Command Status(TextWriter stdout)
+    private static Command CreateStatusCommand(TextWriter stdout)
     {
         var folder = new Argument<string>("work") { Description = "The work folder of 'spof fleet scan'." };
         var command = new Command("status", "Show the progress, the failures and the slowest repositories") { folder };
         command.SetAction(parsed =>
         {
-            var work = new WorkFolder(parsed.GetValue(folder)!);
+            var work = new FleetWorkFolder(parsed.GetValue(folder)!);
             var all = (
-                work.Names() ?? throw new UserError($"'{parsed.GetValue(folder)}' is not a work folder of 'spof fleet scan'.")
+                work.ReadRepositoryNames()
+                ?? throw new UserError($"'{parsed.GetValue(folder)}' is not a work folder of 'spof fleet scan'.")
             )
-                .Select(name => (Name: name, Status: work.StatusOf(name)))
+                .Select(name => (Name: name, Status: work.ReadStatus(name)))
                 .ToArray();
             var done = all.Where(r => r.Status is { Error: null }).OrderByDescending(r => r.Status!.Seconds).ToArray();
             var waiting = all.Count(r => r.Status is null);
@@ -134,12 +147,12 @@ internal static class FleetCommand
                 );
             }
 
-            foreach (var (name, status) in done.Take(Slowest))
+            foreach (var (name, status) in done.Take(SlowestRepositoriesShown))
             {
                 stdout.WriteLine(string.Create(CultureInfo.InvariantCulture, $"slowest    {name}  {status!.Seconds:0.0} s"));
             }
 
-            return (int)(done.Length == all.Length ? ExitCode.Passed : ExitCode.Gate);
+            return (int)(done.Length == all.Length ? ExitCode.Passed : ExitCode.GateFailed);
         });
         return command;
     }

@@ -40,8 +40,9 @@ internal sealed class FormatOptions
     public bool IsJson(ParseResult parsed) => GetFormat(parsed) == Json;
 
     /// <summary>Returns the width and color support of standard output, even while the command writes into a buffer.</summary>
-    public Screen GetScreen(ParseResult parsed) => GetScreen(parsed, parsed.InvocationConfiguration.Output);
+    public TerminalStyle GetTerminalStyle(ParseResult parsed) => GetTerminalStyle(parsed, parsed.InvocationConfiguration.Output);
 
     /// <summary>Returns the width and color support of standard output or standard error.</summary>
-    public Screen GetScreen(ParseResult parsed, TextWriter stream) => Terminal.Behind(stream, parsed.GetValue(_color) ?? "auto");
+    public TerminalStyle GetTerminalStyle(ParseResult parsed, TextWriter stream) =>
+        Terminal.DetectScreen(stream, parsed.GetValue(_color) ?? "auto");
 }

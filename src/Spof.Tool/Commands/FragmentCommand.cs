@@ -31,25 +31,25 @@ internal static class FragmentCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var request = options.Request(parsed);
+                var request = options.CreateRequest(parsed);
                 var repository = parsed.GetValue(name) ?? Path.GetFileName(request.Folder);
-                if (!FragmentHead.IsRepositoryName(repository))
+                if (!FragmentHeader.IsValidRepositoryName(repository))
                 {
                     throw new UserError(
                         $"'{repository}' is not a valid repository name. Set --name to a name with only letters, digits, '.', '-', '_' and '/'."
                     );
                 }
 
-                var deciding = options
-                    .Next(parsed, null)
-                    .Options.Where(o => o.Name != options.Root.Name)
+                var resultAffectingOptions = options
+                    .CreateNextCommands(parsed, null)
+                    .Options.Where(o => o.Name != options.RootOption.Name)
                     .SelectMany(o => new[] { o.Name, o.Value ?? "" });
                 StoredFragment fragment;
                 using (var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed)))
                 {
-                    fragment = await TimeLimit.RunAsync(
-                        parsed.GetValue(options.TimeLimit),
-                        limited => FragmentScan.RunAsync(request, repository, deciding, progress, limited),
+                    fragment = await TimeoutRunner.RunAsync(
+                        parsed.GetValue(options.TimeoutOption),
+                        limited => FragmentScan.RunAsync(request, repository, resultAffectingOptions, progress, limited),
                         cancellationToken
                     );
                 }
@@ -60,7 +60,7 @@ internal static class FragmentCommand
                     throw new UserError("A fragment is binary and cannot go to stdout. Give a file name.");
                 }
 
-                OutputFile.Write(NamedPath.Check(file, request.Root), stream => FragmentFile.Write(stream, [fragment]));
+                OutputFile.Write(CommandLinePath.Validate(file, request.Root), stream => FragmentFile.Write(stream, [fragment]));
                 if (options.Output.IsJson(parsed))
                 {
                     JsonReports.Write(
@@ -77,13 +77,14 @@ internal static class FragmentCommand
                 else if (!options.IsSilent(parsed))
                 {
                     await stderr.WriteLineAsync(
-                        $"spof: {repository} provides {Count(fragment.Head.Provides)} and requires {Count(fragment.Head.Needs)}: {SafeText.MakeSafe(file)}"
+                        $"spof: {repository} provides {FormatNameCount(fragment.Head.Provides)} and requires {FormatNameCount(fragment.Head.Needs)}: {SafeText.MakeSafe(file)}"
                     );
                 }
             }
         );
         return command;
 
-        static string Count(IReadOnlyCollection<BareName> names) => names.Count == 1 ? "1 name" : $"{names.Count} names";
+        static string FormatNameCount(IReadOnlyCollection<SharedNameKey> names) =>
+            names.Count == 1 ? "1 name" : $"{names.Count} names";
     }
 }

@@ -20,37 +20,37 @@ internal static class GraphCommand
             Description = "The number of dependencies to follow from the focus.",
             DefaultValueFactory = _ => 1,
         };
-        depth.AtLeast(0);
+        depth.RequireAtLeast(0);
         var command = new Command("graph", "Export the dependency graph for Mermaid, Graphviz and other tools") { focus, depth };
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
-            var (wanted, named) = (parsed.GetValue(focus) ?? [], parsed.GetValue(source.Scan.Target));
+            var assessment = await source.LoadAnalyzableAsync(parsed, stderr, cancellationToken);
+            var (focusNames, targetName) = (parsed.GetValue(focus) ?? [], parsed.GetValue(source.Scan.TargetOption));
             DeploymentTarget[] targets =
             [
-                .. named is null
-                    ? assessment.System.JudgedTargets
-                    : assessment.System.Targets.Where(t => t.Id == named || t.Name == named),
+                .. targetName is null
+                    ? assessment.System.AnalyzedTargets
+                    : assessment.System.Targets.Where(t => t.Id == targetName || t.Name == targetName),
             ];
-            var target = Array.FindAll(targets, t => wanted.Length == 0 || !NodeSearch.FindAll(t, wanted).IsEmpty) switch
+            var target = Array.FindAll(targets, t => focusNames.Length == 0 || !NodeSearch.FindAll(t, focusNames).IsEmpty) switch
             {
-                [] => throw NodeSearch.NotFound(targets, wanted),
+                [] => throw NodeSearch.CreateNotFoundError(targets, focusNames),
                 [var only] => only,
                 var several => throw new UserError(
                     $"A graph shows one target. Select it with --target {string.Join(" or ", several.Select(t => t.Id))}."
                 ),
             };
             stdout.Write(
-                GraphExport.Text(
+                GraphExport.Export(
                     assessment,
                     target,
                     Enum.Parse<GraphFormat>(source.Output.GetFormat(parsed) ?? nameof(GraphFormat.Mermaid), ignoreCase: true),
-                    [.. NodeSearch.FindAll(target, wanted).Select(node => node.Id)],
+                    [.. NodeSearch.FindAll(target, focusNames).Select(node => node.Id)],
                     parsed.GetValue(depth)
                 )
                     ?? throw new UserError(
-                        $"The graph has more than {GraphExport.MostMermaidEdges} edges, which is too many for Mermaid. Use --focus COMPONENT --depth N, or --format dot."
+                        $"The graph has more than {GraphExport.MaxMermaidEdges} edges, which is too many for Mermaid. Use --focus COMPONENT --depth N, or --format dot."
                     )
             );
             return (int)ExitCode.Passed;

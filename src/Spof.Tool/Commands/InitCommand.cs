@@ -26,38 +26,42 @@ internal static class InitCommand
             force,
         };
         options.AddTo(command);
-        command.SetAnswer(options.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(options.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var held = await RepositoryFile.LockAsync(options.Place(parsed).Root, stderr, cancellationToken);
-            var request = options.Request(parsed);
-            var settings = SettingsFile.Locate(parsed.GetValue(options.Config), request.Folder, request.Root)
+            using var repositoryLock = await RepositoryFile.LockAsync(
+                options.ResolvePaths(parsed).Root,
+                stderr,
+                cancellationToken
+            );
+            var request = options.CreateRequest(parsed);
+            var settings = SettingsFile.Locate(parsed.GetValue(options.ConfigOption), request.Folder, request.Root)
                 ?? Path.Join(request.Folder, "spof.yml");
             var isSetUp = File.Exists(settings) && !parsed.GetValue(force);
             using var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed));
-            var assessment = await Scan.RunAsync(
+            var assessment = await ScanPipeline.RunAsync(
                 isSetUp ? request : request with { Settings = SpofSettings.Default },
                 progress,
                 cancellationToken
             );
             progress.Clear();
-            var gate = Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false);
-            if (gate.Code == ExitCode.Nothing)
+            var gate = QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false);
+            if (gate.Code == ExitCode.NothingToAnalyze)
             {
-                throw new NothingToAnalyse(gate.Reason + " No file was written.");
+                throw new NothingToAnalyzeException(gate.Reason + " No file was written.");
             }
 
             var setup = new RepositorySetup(request, parsed.GetValue(force));
             SetupStep[] steps =
             [
                 setup.WriteSettings(settings, assessment),
-                setup.WriteBaseline(settings, assessment, isNamed: isSetUp && request.Settings.Baseline is not null),
+                setup.WriteBaseline(settings, assessment, isNamed: isSetUp && request.Settings.BaselinePath is not null),
                 setup.AddToolManifest(),
                 setup.WritePipeline(parsed.GetValue(ci)),
                 setup.AddAgentInstructions(parsed.GetValue(agents)),
             ];
             var warning =
                 gate.Code == ExitCode.Incomplete
-                    ? $"The gate does not pass yet ({gate.Reason}). Run: {options.Next(parsed, null).Doctor()}"
+                    ? $"The gate does not pass yet ({gate.Reason}). Run: {options.CreateNextCommands(parsed, null).FormatDoctorCommand()}"
                     : null;
             if (options.Output.IsJson(parsed))
             {

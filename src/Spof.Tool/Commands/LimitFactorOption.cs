@@ -9,20 +9,21 @@ namespace Spof.Tool.Commands;
 /// </summary>
 internal static class LimitFactorOption
 {
-    private const string None = "none";
+    private const string NoLimitValue = "none";
 
     public static Option<string?> Create()
     {
         var option = new Option<string?>("--limit-factor")
         {
             HelpName = "factor",
-            Description = $"Multiply the scan's limits on steps, CPU time and memory by this factor. '{None}' removes them.",
+            Description =
+                $"Multiply the scan's limits on steps, CPU time and memory by this factor. '{NoLimitValue}' removes them.",
         };
         option.Validators.Add(result =>
         {
             if (result.Tokens is [var written] && Parse(written.Value) is null)
             {
-                result.AddError($"{option.Name} must be a positive number or '{None}'.");
+                result.AddError($"{option.Name} must be a positive number or '{NoLimitValue}'.");
             }
         });
         return option;
@@ -33,7 +34,7 @@ internal static class LimitFactorOption
 
     private static double? Parse(string? text)
     {
-        if (text == None)
+        if (text == NoLimitValue)
         {
             return double.PositiveInfinity;
         }

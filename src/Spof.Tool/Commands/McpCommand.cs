@@ -25,7 +25,7 @@ internal static class McpCommand
 
     private static async Task ServeAsync(string path, CancellationToken cancellationToken)
     {
-        var questions = new AssistantQuestions(path);
+        var toolRunner = new McpToolRunner(path);
         await using var transport = new StdioServerTransport("spof");
         await using var server = McpServer.Create(
             transport,
@@ -43,21 +43,25 @@ internal static class McpCommand
                             {
                                 Tools =
                                 [
-                                    .. AssistantQuestions.All.Select(question => new ModelContextProtocol.Protocol.Tool
+                                    .. McpToolRunner.Tools.Select(tool => new ModelContextProtocol.Protocol.Tool
                                     {
-                                        Name = question.Name,
-                                        Description = question.Description,
-                                        InputSchema = question.InputSchema,
+                                        Name = tool.Name,
+                                        Description = tool.Description,
+                                        InputSchema = tool.InputSchema,
                                         Annotations = new() { ReadOnlyHint = true, OpenWorldHint = false },
                                     }),
                                 ],
                             }
                         ),
-                    CallToolHandler = async (request, cancelled) =>
+                    CallToolHandler = async (request, callCancellationToken) =>
                     {
-                        var question = Array.Find(AssistantQuestions.All, q => q.Name == request.Params?.Name)
+                        var tool = Array.Find(McpToolRunner.Tools, q => q.Name == request.Params?.Name)
                             ?? throw new McpProtocolException("There is no such tool.", McpErrorCode.InvalidParams);
-                        var (text, content, isError) = await questions.AskAsync(question, request.Params?.Arguments, cancelled);
+                        var (text, content, isError) = await toolRunner.RunToolAsync(
+                            tool,
+                            request.Params?.Arguments,
+                            callCancellationToken
+                        );
                         return new CallToolResult
                         {
                             Content = [new TextContentBlock { Text = text }],

@@ -14,11 +14,11 @@ namespace Spof.Tool.Commands;
 /// <summary>Defines <c>spof merge</c>, which analyzes the fragments of many repositories as one system.</summary>
 internal static class MergeCommand
 {
-    private const string UsualSettings = "org.yml";
+    private const string DefaultSettingsFile = "org.yml";
 
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var (scan, outputs, failOn) = (new ScanOptions(), new OutputOptions(), ScanCommand.FailOnOption());
+        var (scan, outputs, failOn) = (new ScanOptions(), new OutputOptions(), ScanCommand.CreateFailOnOption());
         var inputs = new Argument<string[]>("fragments")
         {
             Arity = ArgumentArity.OneOrMore,
@@ -28,7 +28,7 @@ internal static class MergeCommand
         {
             HelpName = "file",
             Description =
-                $"Rules for names that no repository or several repositories provide. Default: {UsualSettings} in the current folder.",
+                $"Rules for names that no repository or several repositories provide. Default: {DefaultSettingsFile} in the current folder.",
         };
         var changed = new Option<string[]>("--changed")
         {
@@ -48,30 +48,33 @@ internal static class MergeCommand
         var command = new Command("merge", "Analyze the fragments of many repositories as one system") { inputs };
         Array.ForEach(
             [
-                .. outputs.All,
+                .. outputs.AllOptions,
                 config,
                 changed,
                 bundle,
                 failOn,
                 strict,
-                scan.Now,
-                scan.TimeLimit,
+                scan.CurrentDateOption,
+                scan.TimeoutOption,
                 scan.LimitFactor,
-                scan.Verbosity,
-                scan.Quiet,
-                scan.NoLogo,
+                scan.VerbosityOption,
+                scan.QuietOption,
+                scan.NoLogoOption,
             ],
             command.Options.Add
         );
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var targets = outputs.Targets(parsed);
-                var budget = new ScanBudget(LimitFactorOption.GetFactor(parsed, scan.LimitFactor), CurrentProcess.Monitored);
-                using var monitored = budget.Monitor("merging fragments");
+                var targets = outputs.GetOutputTargets(parsed);
+                var budget = new ScanBudget(
+                    LimitFactorOption.GetFactor(parsed, scan.LimitFactor),
+                    CurrentProcess.MonitoredInstance
+                );
+                using var monitored = budget.StartMonitoring("merging fragments");
                 var (fragments, replacing) = (
-                    FragmentSet.Read(parsed.GetValue(inputs)!, budget),
-                    FragmentSet.Read(parsed.GetValue(changed) ?? [], budget)
+                    FragmentLoader.Read(parsed.GetValue(inputs)!, budget),
+                    FragmentLoader.Read(parsed.GetValue(changed) ?? [], budget)
                 );
                 var heads = fragments.Values.Concat(replacing.Values).Select(f => f.Head).ToArray();
                 foreach (var (name, fragment) in replacing)
@@ -85,7 +88,9 @@ internal static class MergeCommand
 
                 if (fragments.Count == 0)
                 {
-                    throw new NothingToAnalyse($"Nothing to analyze: no fragment (*{FragmentFile.Extension}) was found.");
+                    throw new NothingToAnalyzeException(
+                        $"Nothing to analyze: no fragment (*{FragmentFile.Extension}) was found."
+                    );
                 }
 
                 if (parsed.GetValue(bundle) is { } file)
@@ -96,33 +101,33 @@ internal static class MergeCommand
 
                 var (settings, risks) = (
                     ReadSettings(parsed.GetValue(config)),
-                    RisksFile.LoadOfMerge(parsed.GetValue(config), scan.Today(parsed))
+                    RisksFile.LoadForMergedSystem(parsed.GetValue(config), scan.GetScanDate(parsed))
                 );
-                var (drawn, gate) = await TimeLimit.RunAsync(
-                    parsed.GetValue(scan.TimeLimit),
-                    limited => LargeStack.Start(() => Answer(limited)),
+                var (renderedReports, gate) = await TimeoutRunner.RunAsync(
+                    parsed.GetValue(scan.TimeoutOption),
+                    limited => LargeStackThread.Start(() => MergeAndAnalyze(limited)),
                     cancellationToken
                 );
                 monitored.Dispose();
-                using var reports = drawn;
+                using var reports = renderedReports;
                 reports.Write(stdout, stderr);
                 if (!scan.IsSilent(parsed) || gate.Code != ExitCode.Passed)
                 {
-                    await stderr.WriteLineAsync($"{(gate.Code == ExitCode.Nothing ? "spof" : "gate")}: {gate.Reason}");
+                    await stderr.WriteLineAsync($"{(gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate")}: {gate.Reason}");
                 }
 
                 return (int)gate.Code;
 
-                (Reports, GateResult) Answer(CancellationToken limited)
+                (RenderedReports, GateResult) MergeAndAnalyze(CancellationToken limited)
                 {
                     var (affected, needed) =
-                        replacing.Count == 0 ? default : FragmentMerge.Around(heads, replacing.Keys, settings);
+                        replacing.Count == 0 ? default : FragmentMerge.FindAffectedRepositories(heads, replacing.Keys, settings);
                     // An unread repository does not list the names that it provides, so it is always included.
-                    Fragment[] opened =
+                    RepositoryFragment[] opened =
                     [
                         .. fragments
                             .Values.Where(f => f.Head.Error is not null || needed?.Contains(f.Head.Repository) != false)
-                            .Select(FragmentSet.Open),
+                            .Select(FragmentLoader.Deserialize),
                     ];
                     if (affected is not null && !scan.IsSilent(parsed))
                     {
@@ -134,45 +139,45 @@ internal static class MergeCommand
                     fragments.Clear();
 
                     // Fixes cannot be ranked from only some of the entry points.
-                    var found = SystemAnalyzer.Analyse(
+                    var found = SystemAnalyzer.Analyze(
                         InternalErrors.RunPhase("merging fragments", () => FragmentMerge.Merge(opened, settings, affected)),
-                        new() { Advice = affected is null },
+                        new() { ShouldRecommendFixes = affected is null },
                         limited
                     );
-                    var assessment = SystemAnalyzer.JudgeByRepositories(
+                    var assessment = SystemAnalyzer.ApplyRepositorySettings(
                         found,
                         opened,
                         risks with
                         {
-                            IsAskedInPart = affected is not null,
+                            IsPartialAnalysis = affected is not null,
                         },
-                        scan.Today(parsed)
+                        scan.GetScanDate(parsed)
                     );
                     var level = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : FindingLevel.Error;
-                    var judged = Gate.JudgeAssessment(assessment, level, parsed.GetValue(strict));
-                    var next = NextCommands.Default with
+                    var gateResult = QualityGate.Evaluate(assessment, level, parsed.GetValue(strict));
+                    var next = FollowUpCommands.Default with
                     {
                         ResultFile = targets.FirstOrDefault(t => t.IsResultFile)?.Path,
-                        Merge = [.. ArgumentsOf(parsed)],
+                        MergeArguments = [.. GetMergeArguments(parsed)],
                     };
                     return (
                         new(
                             assessment,
-                            new(CommandLine.Version, (int)judged.Code, judged.Reason, level),
-                            outputs.Style(parsed, scan.Detail(parsed), next),
+                            new(CommandLine.Version, (int)gateResult.Code, gateResult.Reason, level),
+                            outputs.CreateReportStyle(parsed, scan.GetTextDetail(parsed), next),
                             targets,
-                            t => outputs.ScreenOf(parsed, t, stdout, stderr)
+                            t => outputs.GetScreen(parsed, t, stdout, stderr)
                         ),
-                        judged
+                        gateResult
                     );
                 }
             }
         );
         return command;
 
-        IEnumerable<string> ArgumentsOf(ParseResult parsed)
+        IEnumerable<string> GetMergeArguments(ParseResult parsed)
         {
             string[] fragmentArguments = parsed.GetValue(inputs) is { Length: <= 3 } few ? few : ["FRAGMENTS"];
             string[] configArguments = parsed.GetValue(config) is { } configFile ? [config.Name, configFile] : [];
@@ -186,10 +191,10 @@ internal static class MergeCommand
     /// </summary>
     private static OrganizationSettings ReadSettings(string? explicitPath)
     {
-        var path = explicitPath ?? UsualSettings;
+        var path = explicitPath ?? DefaultSettingsFile;
         if (File.Exists(path))
         {
-            return OrganizationReader.Read(Path.GetFileName(path), File.ReadAllText(NamedPath.Check(path)));
+            return OrganizationReader.Read(Path.GetFileName(path), File.ReadAllText(CommandLinePath.Validate(path)));
         }
 
         return explicitPath is null

@@ -8,18 +8,18 @@ internal static class NodeSearch
 {
     /// <summary>Returns all requested nodes, or an empty array if the target lacks any of them.</summary>
     /// <exception cref="UserError">A name matches several nodes of the target.</exception>
-    public static ImmutableArray<WantedLoss> FindAll(DeploymentTarget target, IEnumerable<string> wanted)
+    public static ImmutableArray<RequestedFailure> FindAll(DeploymentTarget target, IEnumerable<string> names)
     {
-        var nodes = ImmutableArray.CreateBuilder<WantedLoss>();
-        foreach (var text in wanted)
+        var nodes = ImmutableArray.CreateBuilder<RequestedFailure>();
+        foreach (var text in names)
         {
             if (Find(target, text) is { } whole)
             {
-                nodes.Add(new WantedLoss(whole, text));
+                nodes.Add(new RequestedFailure(whole, text));
             }
-            else if (Split(text) is var (name, instances) && Find(target, name) is { } part)
+            else if (SplitInstanceCount(text) is var (name, instances) && Find(target, name) is { } part)
             {
-                nodes.Add(new WantedLoss(part, name, instances));
+                nodes.Add(new RequestedFailure(part, name, instances));
             }
             else
             {
@@ -31,44 +31,49 @@ internal static class NodeSearch
     }
 
     /// <summary>Creates the error for requested nodes that are unknown or that belong to different targets.</summary>
-    public static UserError NotFound(IReadOnlyList<DeploymentTarget> targets, IReadOnlyList<string> wanted)
+    public static UserError CreateNotFoundError(IReadOnlyList<DeploymentTarget> targets, IReadOnlyList<string> names)
     {
-        var unknown = wanted
-            .Where(w => targets.All(t => WhatIf.Find(t, w).IsEmpty))
-            .Select(w => Split(w)?.Name ?? w)
-            .Where(name => targets.All(t => WhatIf.Find(t, name).IsEmpty))
+        var unknown = names
+            .Where(w => targets.All(t => FailureSimulator.FindNodeIds(t, w).IsEmpty))
+            .Select(w => SplitInstanceCount(w)?.Name ?? w)
+            .Where(name => targets.All(t => FailureSimulator.FindNodeIds(t, name).IsEmpty))
             .ToArray();
         if (unknown.Length == 0)
         {
-            return new UserError($"No single target contains all of {Quoted(wanted)}.");
+            return new UserError($"No single target contains all of {FormatQuotedList(names)}.");
         }
 
-        var suggestion = NodeNames.DidYouMean([.. targets.SelectMany(NamedNode.AllInTarget)], unknown);
+        var suggestion = NodeNameResolver.FormatSuggestion([.. targets.SelectMany(NamedNode.GetAllInTarget)], unknown);
         var end = suggestion.EndsWith('?') ? "" : ".";
-        return new UserError($"No component is named {Quoted(unknown)}{suggestion}{end}{PathOptions.SuggestFolder(unknown)}");
+        return new UserError(
+            $"No component is named {FormatQuotedList(unknown)}{suggestion}{end}{PathOptions.SuggestFolder(unknown)}"
+        );
     }
 
     /// <summary>Creates the error for requested fixes that no target with the failed nodes supports.</summary>
-    public static UserError NoFix(
+    public static UserError CreateUnsupportedFixError(
         SystemModel system,
         IReadOnlyList<DeploymentTarget> targets,
-        IReadOnlyList<string> lost,
-        IReadOnlyList<string> wanted
+        IReadOnlyList<string> failedNodes,
+        IReadOnlyList<string> fixIds
     )
     {
-        var known = targets.SelectMany(t => WhatIf.FixesFor(system, t, FindAll(t, lost).Select(n => n.Id))).Distinct().ToArray();
+        var known = targets
+            .SelectMany(t => FailureSimulator.GetFixIds(system, t, FindAll(t, failedNodes).Select(n => n.Id)))
+            .Distinct()
+            .ToArray();
         return new UserError(
-            $"No target supports all of the fixes {Quoted(wanted)}. Fixes for the failed components: {(known.Length == 0 ? "none" : string.Join(", ", known))}."
+            $"No target supports all of the fixes {FormatQuotedList(fixIds)}. Fixes for the failed components: {(known.Length == 0 ? "none" : string.Join(", ", known))}."
         );
     }
 
     /// <summary>Splits a text such as <c>web=1</c> into name and instance count. Returns null if it has no count.</summary>
-    private static (string Name, string Instances)? Split(string text) =>
+    private static (string Name, string Instances)? SplitInstanceCount(string text) =>
         text.LastIndexOf('=') is > 0 and var at ? (text[..at], text[(at + 1)..]) : null;
 
     private static string? Find(DeploymentTarget target, string text)
     {
-        var ids = WhatIf.Find(target, text);
+        var ids = FailureSimulator.FindNodeIds(target, text);
         return ids.Length <= 1
             ? ids.FirstOrDefault()
             : throw new UserError(
@@ -76,5 +81,5 @@ internal static class NodeSearch
             );
     }
 
-    private static string Quoted(IEnumerable<string> texts) => string.Join(", ", texts.Select(t => $"'{t}'"));
+    private static string FormatQuotedList(IEnumerable<string> texts) => string.Join(", ", texts.Select(t => $"'{t}'"));
 }

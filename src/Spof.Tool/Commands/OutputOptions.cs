@@ -13,22 +13,22 @@ internal sealed class OutputOptions
             "Also write a file. The extension sets the format: .html, .json, .sarif, .md, .csv, .opsa.xml or .txt. Use - for stdout. Repeatable.",
     };
 
-    private readonly Option<string?> _titles = new Option<string?>("--sarif-titles")
+    private readonly Option<string?> _sarifTitles = new Option<string?>("--sarif-titles")
     {
         Description = "Whether a SARIF alert has the title of its rule or of its finding. Default: rule.",
     }.AcceptOnlyFromAmong("rule", "finding");
 
-    private readonly Option<CommentWhen> _when = CommentOption();
+    private readonly Option<CommentWhen> _commentWhen = CreateCommentWhenOption();
 
     /// <summary>The format of standard output, and color.</summary>
     public FormatOptions Format { get; } = new(OutputTarget.FormatNames.Split(", "));
 
     /// <summary>All options except those of <see cref="Format"/>, which a scan adds through <see cref="ScanOptions"/>.</summary>
-    public Option[] Files => [_output, _titles, _when];
+    public Option[] FileOutputOptions => [_output, _sarifTitles, _commentWhen];
 
-    public Option[] All => [.. Format.All, .. Files];
+    public Option[] AllOptions => [.. Format.All, .. FileOutputOptions];
 
-    public static Option<CommentWhen> CommentOption() =>
+    public static Option<CommentWhen> CreateCommentWhenOption() =>
         new Option<CommentWhen>("--comment-when")
         {
             HelpName = "when",
@@ -40,7 +40,7 @@ internal sealed class OutputOptions
     /// <param name="parsed">The command line.</param>
     /// <param name="root">The scanned root; null for none.</param>
     /// <exception cref="UserError">An output is invalid, or a symbolic link points outside its repository.</exception>
-    public IReadOnlyList<OutputTarget> Targets(ParseResult parsed, string? root = null)
+    public IReadOnlyList<OutputTarget> GetOutputTargets(ParseResult parsed, string? root = null)
     {
         var targets = OutputTarget.ParseAll(
             parsed.GetValue(_output) ?? [],
@@ -48,20 +48,24 @@ internal sealed class OutputOptions
         );
         foreach (var target in targets.Where(t => t.Path is not (OutputTarget.Stdout or OutputTarget.Stderr)))
         {
-            NamedPath.Check(target.Path, root);
+            CommandLinePath.Validate(target.Path, root);
         }
 
         return targets;
     }
 
-    public Screen ScreenOf(ParseResult parsed, OutputTarget target, TextWriter stdout, TextWriter stderr) =>
+    public TerminalStyle GetScreen(ParseResult parsed, OutputTarget target, TextWriter stdout, TextWriter stderr) =>
         target.Path switch
         {
-            OutputTarget.Stdout => Format.GetScreen(parsed, stdout),
-            OutputTarget.Stderr => Format.GetScreen(parsed, stderr),
-            _ => Screen.None,
+            OutputTarget.Stdout => Format.GetTerminalStyle(parsed, stdout),
+            OutputTarget.Stderr => Format.GetTerminalStyle(parsed, stderr),
+            _ => TerminalStyle.Plain,
         };
 
-    public ReportStyle Style(ParseResult parsed, TextDetail detail, NextCommands commands) =>
-        new(detail, commands) { CommentWhen = parsed.GetValue(_when), TitlesByFinding = parsed.GetValue(_titles) == "finding" };
+    public ReportStyle CreateReportStyle(ParseResult parsed, TextDetail detail, FollowUpCommands commands) =>
+        new(detail, commands)
+        {
+            CommentWhen = parsed.GetValue(_commentWhen),
+            ShouldUseFindingTitles = parsed.GetValue(_sarifTitles) == "finding",
+        };
 }

@@ -38,7 +38,12 @@ internal sealed class PathOptions(Argument? names = null)
     /// <exception cref="UserError">The command line has more than one path.</exception>
     public string GetPath(ParseResult parsed)
     {
-        string?[] candidates = [.. GetWords(parsed).Where(IsPath), parsed.GetValue(_argument), parsed.GetValue(_option)];
+        string?[] candidates =
+        [
+            .. GetNameArgumentTokens(parsed).Where(IsPath),
+            parsed.GetValue(_argument),
+            parsed.GetValue(_option),
+        ];
         string[] given = [.. candidates.OfType<string>()];
         if (given.Length > 1)
         {
@@ -47,12 +52,12 @@ internal sealed class PathOptions(Argument? names = null)
             );
         }
 
-        var variable = Environment.GetEnvironmentVariable(EnvironmentOptions.VariableOf(_option));
+        var variable = Environment.GetEnvironmentVariable(EnvironmentOptions.GetVariableName(_option));
         return given.FirstOrDefault() ?? (string.IsNullOrEmpty(variable) ? "." : variable);
     }
 
     /// <summary>Returns the values of the argument before the path, without the path.</summary>
-    public string[] GetNames(ParseResult parsed) => [.. GetWords(parsed).Where(word => !IsPath(word))];
+    public string[] GetNames(ParseResult parsed) => [.. GetNameArgumentTokens(parsed).Where(word => !IsPath(word))];
 
     /// <summary>Returns a sentence to append to an error if an unknown name is also a folder; else an empty string.</summary>
     public static string SuggestFolder(IEnumerable<string> unknownNames) =>
@@ -62,7 +67,7 @@ internal sealed class PathOptions(Argument? names = null)
     public static bool IsProjectFile(string path) =>
         Path.GetExtension(path).ToLowerInvariant() is ".sln" or ".slnx" or ".slnf" or ".csproj" or ".fsproj" or ".vbproj";
 
-    private IEnumerable<string> GetWords(ParseResult parsed) =>
+    private IEnumerable<string> GetNameArgumentTokens(ParseResult parsed) =>
         names is null ? [] : parsed.GetResult(names)?.Tokens.Select(token => token.Value) ?? [];
 
     /// <summary>Determines whether a command-line token is a path rather than a name.</summary>

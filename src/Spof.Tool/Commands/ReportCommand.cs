@@ -11,17 +11,24 @@ internal static class ReportCommand
         var outputs = new OutputOptions();
         var result = new Argument<string>("result") { Description = "The spof.json of a scan." };
         var command = new Command("report", "Write reports from the spof.json of an earlier scan") { result };
-        Array.ForEach(outputs.All, command.Options.Add);
+        Array.ForEach(outputs.AllOptions, command.Options.Add);
         command.SetAction(parsed =>
         {
             var file = parsed.GetValue(result)!;
-            var style = outputs.Style(parsed, TextDetail.Minimal, NextCommands.Default with { ResultFile = file });
-            using var reports = new Reports(
+            var style = outputs.CreateReportStyle(
+                parsed,
+                TextDetail.Minimal,
+                FollowUpCommands.Default with
+                {
+                    ResultFile = file,
+                }
+            );
+            using var reports = new RenderedReports(
                 AssessmentSource.ReadResult(file),
                 new(CommandLine.Version),
                 style,
-                outputs.Targets(parsed),
-                target => outputs.ScreenOf(parsed, target, stdout, stderr)
+                outputs.GetOutputTargets(parsed),
+                target => outputs.GetScreen(parsed, target, stdout, stderr)
             );
             reports.Write(stdout, stderr);
         });

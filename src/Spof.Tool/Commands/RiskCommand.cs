@@ -16,16 +16,16 @@ internal static class RiskCommand
     public static Command Create(TextWriter stdout, TextWriter stderr) =>
         new("risk", "Accept a risk until an expiry date, and manage accepted risks")
         {
-            Accept(stdout, stderr),
-            List(stdout, stderr),
-            Renew(stdout, stderr),
-            Prune(stdout, stderr),
+            CreateAcceptCommand(stdout, stderr),
+            CreateListCommand(stdout, stderr),
+            CreateRenewCommand(stdout, stderr),
+            CreatePruneCommand(stdout, stderr),
         };
 
-    private static Argument<string> FindingArgument() =>
+    private static Argument<string> CreateFindingArgument() =>
         new("finding") { Description = "A component name such as orders-db, or 8 or more characters of a fingerprint." };
 
-    private static Option<string> UntilOption() =>
+    private static Option<string> CreateUntilOption() =>
         new("--until")
         {
             HelpName = "date",
@@ -33,9 +33,9 @@ internal static class RiskCommand
             Description = "The expiry date, such as 2027-03-31, or a period from today, such as 90d or 6w. At most 365 days.",
         };
 
-    private static Command Accept(TextWriter stdout, TextWriter stderr)
+    private static Command CreateAcceptCommand(TextWriter stdout, TextWriter stderr)
     {
-        var (source, id, until) = (new AssessmentSource(), FindingArgument(), UntilOption());
+        var (source, id, until) = (new AssessmentSource(), CreateFindingArgument(), CreateUntilOption());
         var owner = new Option<string>("--owner") { Required = true, Description = "The person or team that owns the risk." };
         var reason = new Option<string>("--reason") { Required = true, Description = "Why the risk is accepted." };
         var ticket = new Option<string?>("--ticket") { Description = "The ticket that tracks the fix." };
@@ -62,19 +62,22 @@ internal static class RiskCommand
             dryRun,
         };
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var held = parsed.GetValue(dryRun)
+            using var repositoryLock = parsed.GetValue(dryRun)
                 ? null
-                : await RepositoryFile.LockAsync(source.Scan.Place(parsed).Root, stderr, cancellationToken);
+                : await RepositoryFile.LockAsync(source.Scan.ResolvePaths(parsed).Root, stderr, cancellationToken);
             var (request, isInline, scope) = (
-                source.Request(parsed),
+                source.CreateScanRequest(parsed),
                 parsed.GetValue(where) == "inline",
                 parsed.GetValue(entryPoints) ?? []
             );
-            var day = LastDay(parsed.GetValue(until)!, request);
+            var expiryDate = ParseExpiryDate(parsed.GetValue(until)!, request);
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
-            var finding = One(FindingSearch.Find(assessment, parsed.GetValue(id)!, source.Next(parsed)), parsed.GetValue(id)!);
+            var finding = SelectSingleFinding(
+                FindingSearch.Find(assessment, parsed.GetValue(id)!, source.GetFollowUpCommands(parsed)),
+                parsed.GetValue(id)!
+            );
             var isMerged = !assessment.System.Repositories.IsEmpty;
             if (isMerged && isInline)
             {
@@ -88,11 +91,16 @@ internal static class RiskCommand
                 );
             }
 
-            var taken = new StatedAcceptance(Said(owner), Said(reason), $"{day:O}", new("", 1))
+            var acceptance = new DeclaredAcceptance(
+                GetRequiredText(owner),
+                GetRequiredText(reason),
+                $"{expiryDate:O}",
+                new("", 1)
+            )
             {
                 Ticket = parsed.GetValue(ticket),
             };
-            if (isInline && ChangeRules.Contains(finding.RuleId))
+            if (isInline && ChangeRuleIds.Contains(finding.RuleId))
             {
                 throw new UserError("A finding about a change is accepted in .spof/risks.yml. Omit --where.");
             }
@@ -104,27 +112,32 @@ internal static class RiskCommand
                 );
             }
 
-            var added = isInline ? RiskEdits.Comment(finding, taken) : RiskEdits.Entry(finding, taken, scope);
+            var added = isInline
+                ? RiskEdits.FormatInlineComment(finding, acceptance)
+                : RiskEdits.FormatRisksFileEntry(finding, acceptance, scope);
             var searchRoot = isMerged ? request.Folder : request.Root;
             var file = isInline
-                ? Path.GetFullPath(finding.Place!.At.Path, request.Folder)
-                : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, searchRoot);
+                ? Path.GetFullPath(finding.PrimaryEvidence!.At.Path, request.Folder)
+                : RisksFile.Locate(parsed.GetValue(source.Scan.ConfigOption), request.Folder, searchRoot);
             if (!parsed.GetValue(dryRun))
             {
                 var failureReason =
                     scope.Length > 0
                         ? "The finding also affects entry points that --entry-point does not name."
                         : "A scan would not match the acceptance to this finding.";
-                await TryOutAsync(
+                await EditFileWithRollbackAsync(
                     request.Root,
                     file,
-                    text => isInline ? LineEdits.Insert(text, finding.Place!.At.Line, added) : LineEdits.Append(text, added),
-                    async () => (await AgainAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
+                    text =>
+                        isInline
+                            ? LineEdits.Insert(text, finding.PrimaryEvidence!.At.Line, added)
+                            : LineEdits.Append(text, added),
+                    async () => (await ReassessAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
                     failureReason
                 );
             }
 
-            var (shown, isWritten) = (RepositoryFile.Shown(file), !parsed.GetValue(dryRun));
+            var (displayPath, isWritten) = (RepositoryFile.GetDisplayPath(file), !parsed.GetValue(dryRun));
             if (source.Output.IsJson(parsed))
             {
                 JsonReports.Write(
@@ -132,8 +145,8 @@ internal static class RiskCommand
                     new()
                     {
                         ["fingerprint"] = finding.Fingerprint,
-                        ["until"] = $"{day:O}",
-                        ["file"] = shown,
+                        ["until"] = $"{expiryDate:O}",
+                        ["file"] = displayPath,
                         ["text"] = added,
                         ["isWritten"] = isWritten,
                     }
@@ -141,32 +154,32 @@ internal static class RiskCommand
             }
             else
             {
-                stdout.WriteLine($"{(isWritten ? "Added" : "Would add")} to {shown}:\n{added.TrimEnd()}");
+                stdout.WriteLine($"{(isWritten ? "Added" : "Would add")} to {displayPath}:\n{added.TrimEnd()}");
             }
 
             return (int)ExitCode.Passed;
 
-            async Task<Assessment> AgainAsync()
+            async Task<Assessment> ReassessAsync()
             {
                 if (isMerged)
                 {
                     var risks = RisksFile.Load(
-                        parsed.GetValue(source.Scan.Config),
+                        parsed.GetValue(source.Scan.ConfigOption),
                         request.Folder,
                         request.Folder,
                         request.Today
                     );
-                    return SystemAnalyzer.JudgeByRepositories(assessment, [], risks, request.Today);
+                    return SystemAnalyzer.ApplyRepositorySettings(assessment, [], risks, request.Today);
                 }
 
                 // Findings about a change exist only in the stored comparison, so a new scan would not report them.
-                var changed = source.Request(parsed);
-                return ChangeRules.Contains(finding.RuleId)
-                    ? SystemAnalyzer.JudgeBySettings(assessment, changed.Settings, changed.Risks, changed.Today)
-                    : await Scan.RunAsync(changed, null, cancellationToken);
+                var changed = source.CreateScanRequest(parsed);
+                return ChangeRuleIds.Contains(finding.RuleId)
+                    ? SystemAnalyzer.ApplySettings(assessment, changed.Settings, changed.Risks, changed.Today)
+                    : await ScanPipeline.RunAsync(changed, null, cancellationToken);
             }
 
-            string Said(Option<string> option) =>
+            string GetRequiredText(Option<string> option) =>
                 parsed.GetValue(option)!.Trim() is { Length: > 0 } text
                     ? text
                     : throw new UserError($"{option.Name} must not be empty.");
@@ -174,7 +187,7 @@ internal static class RiskCommand
         return command;
     }
 
-    private static Command List(TextWriter stdout, TextWriter stderr)
+    private static Command CreateListCommand(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "md", "csv"));
         var expiring = new Option<int?>("--expiring")
@@ -186,9 +199,9 @@ internal static class RiskCommand
         var owner = new Option<string?>("--owner") { Description = "List only the risks of this owner." };
         var command = new Command("list", "List the accepted risks by expiry date") { expiring, owner };
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var today = source.Scan.Today(parsed);
+            var today = source.Scan.GetScanDate(parsed);
             var findings = (await source.LoadAsync(parsed, stderr, cancellationToken))
                 .Findings.Where(f => parsed.GetValue(owner) is not { } name || f.Acceptance?.Owner == name)
                 .Where(f => parsed.GetValue(expiring) is not { } days || f.Acceptance?.Until.DayNumber - today.DayNumber <= days);
@@ -198,13 +211,13 @@ internal static class RiskCommand
                     FindingJson.WriteRisks(stdout, findings);
                     break;
                 case "md":
-                    new RiskList(findings).WriteMarkdown(stdout);
+                    new AcceptedRiskList(findings).WriteMarkdown(stdout);
                     break;
                 case "csv":
-                    new RiskList(findings).WriteCsv(stdout);
+                    new AcceptedRiskList(findings).WriteCsv(stdout);
                     break;
                 default:
-                    new RiskList(findings).WriteText(stdout);
+                    new AcceptedRiskList(findings).WriteText(stdout);
                     break;
             }
 
@@ -213,20 +226,24 @@ internal static class RiskCommand
         return command;
     }
 
-    private static Command Renew(TextWriter stdout, TextWriter stderr)
+    private static Command CreateRenewCommand(TextWriter stdout, TextWriter stderr)
     {
-        var (source, id, until) = (new AssessmentSource(), FindingArgument(), UntilOption());
+        var (source, id, until) = (new AssessmentSource(), CreateFindingArgument(), CreateUntilOption());
         var command = new Command("renew", "Change the expiry date of an accepted risk") { id, until };
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var held = await RepositoryFile.LockAsync(source.Scan.Place(parsed).Root, stderr, cancellationToken);
-            var request = source.Request(parsed);
-            var day = LastDay(parsed.GetValue(until)!, request);
+            using var repositoryLock = await RepositoryFile.LockAsync(
+                source.Scan.ResolvePaths(parsed).Root,
+                stderr,
+                cancellationToken
+            );
+            var request = source.CreateScanRequest(parsed);
+            var expiryDate = ParseExpiryDate(parsed.GetValue(until)!, request);
             var found = FindingSearch.Find(
                 await source.LoadAsync(parsed, stderr, cancellationToken),
                 parsed.GetValue(id)!,
-                source.Next(parsed)
+                source.GetFollowUpCommands(parsed)
             );
             var acceptedFindings = Array.FindAll(found, f => f.Acceptance is not null);
             if (acceptedFindings.Length == 0)
@@ -234,25 +251,29 @@ internal static class RiskCommand
                 throw new UserError("This risk is not accepted. Run 'spof risk accept' first.");
             }
 
-            var taken = One(acceptedFindings, parsed.GetValue(id)!).Acceptance!;
-            var file = Path.GetFullPath(taken.At.Path, request.Folder);
-            RepositoryFile.Write(request.Root, file, RiskEdits.Renew(RepositoryFile.Read(request.Root, file), taken, day));
-            var shown = RepositoryFile.Shown(file);
+            var acceptance = SelectSingleFinding(acceptedFindings, parsed.GetValue(id)!).Acceptance!;
+            var file = Path.GetFullPath(acceptance.At.Path, request.Folder);
+            RepositoryFile.Write(
+                request.Root,
+                file,
+                RiskEdits.ReplaceExpiryDate(RepositoryFile.Read(request.Root, file), acceptance, expiryDate)
+            );
+            var displayPath = RepositoryFile.GetDisplayPath(file);
             if (source.Output.IsJson(parsed))
             {
                 JsonReports.Write(
                     stdout,
                     new()
                     {
-                        ["file"] = shown,
-                        ["line"] = taken.At.Line,
-                        ["until"] = $"{day:O}",
+                        ["file"] = displayPath,
+                        ["line"] = acceptance.At.Line,
+                        ["until"] = $"{expiryDate:O}",
                     }
                 );
             }
             else
             {
-                stdout.WriteLine($"{shown}:{taken.At.Line}: expires on {day:O}");
+                stdout.WriteLine($"{displayPath}:{acceptance.At.Line}: expires on {expiryDate:O}");
             }
 
             return (int)ExitCode.Passed;
@@ -260,18 +281,22 @@ internal static class RiskCommand
         return command;
     }
 
-    private static Command Prune(TextWriter stdout, TextWriter stderr)
+    private static Command CreatePruneCommand(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
         var command = new Command("prune", "Remove the acceptances of resolved findings");
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var held = await RepositoryFile.LockAsync(source.Scan.Place(parsed).Root, stderr, cancellationToken);
-            var request = source.Request(parsed);
-            Remark[] stale =
+            using var repositoryLock = await RepositoryFile.LockAsync(
+                source.Scan.ResolvePaths(parsed).Root,
+                stderr,
+                cancellationToken
+            );
+            var request = source.CreateScanRequest(parsed);
+            SettingRemark[] stale =
             [
-                .. (await source.LoadWholeAsync(parsed, stderr, cancellationToken))
+                .. (await source.LoadCompleteAsync(parsed, stderr, cancellationToken))
                     .System.Remarks.Where(r => r.IsStale)
                     .OrderByDescending(r => r.At),
             ];
@@ -279,17 +304,17 @@ internal static class RiskCommand
             foreach (var at in stale.Select(remark => remark.At))
             {
                 var file = Path.GetFullPath(at.Path, request.Folder);
-                var rest = RiskEdits.Remove(
+                var remainingText = RiskEdits.RemoveAcceptance(
                     RepositoryFile.Read(request.Root, file),
                     at.Line,
-                    file == RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, request.Root)
+                    file == RisksFile.Locate(parsed.GetValue(source.Scan.ConfigOption), request.Folder, request.Root)
                 );
-                if (rest is not null)
+                if (remainingText is not null)
                 {
-                    RepositoryFile.Write(request.Root, file, rest);
+                    RepositoryFile.Write(request.Root, file, remainingText);
                 }
 
-                edits.Add((RepositoryFile.Shown(file), at.Line, rest is not null));
+                edits.Add((RepositoryFile.GetDisplayPath(file), at.Line, remainingText is not null));
             }
 
             if (source.Output.IsJson(parsed))
@@ -320,7 +345,7 @@ internal static class RiskCommand
     private static int? ParseDays(ArgumentResult result)
     {
         var text = result.Tokens[0].Value;
-        var days = DateText.ParseDays(text) ?? DateText.ParseDays(text + "d");
+        var days = DateArgumentParser.ParseDays(text) ?? DateArgumentParser.ParseDays(text + "d");
         if (days is null)
         {
             result.AddError("--expiring must be a number of days, such as 30 or 30d.");
@@ -329,9 +354,9 @@ internal static class RiskCommand
         return days;
     }
 
-    private static DateOnly LastDay(string text, ScanRequest request)
+    private static DateOnly ParseExpiryDate(string text, ScanRequest request)
     {
-        var day = DateText.Parse("--until", text, request.Today);
+        var day = DateArgumentParser.Parse("--until", text, request.Today);
         if (day < request.Today)
         {
             throw new UserError($"--until: {day:O} is in the past.");
@@ -339,7 +364,7 @@ internal static class RiskCommand
 
         try
         {
-            return RiskEntry.LastDay($"{day:O}", new("", 1), request.Today);
+            return RiskEntry.ParseExpiryDate($"{day:O}", new("", 1), request.Today);
         }
         catch (SettingsException problem)
         {
@@ -352,7 +377,7 @@ internal static class RiskCommand
     /// Findings about a component of that name are preferred to findings that affect an entry point of that name. Warnings and
     /// errors are preferred to notes.
     /// </remarks>
-    private static Finding One(Finding[] found, string name) =>
+    private static Finding SelectSingleFinding(Finding[] found, string name) =>
         found.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning)).MaxBy(same => same.Key)!.ToArray() switch
         {
             [var only] => only,
@@ -361,22 +386,22 @@ internal static class RiskCommand
             ),
         };
 
-    /// <summary>Edits a file and restores its previous content unless <paramref name="works"/> returns true.</summary>
-    private static async Task TryOutAsync(
+    /// <summary>Edits a file and restores its previous content unless <paramref name="verifyAsync"/> returns true.</summary>
+    private static async Task EditFileWithRollbackAsync(
         string root,
         string file,
-        Func<string, string> change,
-        Func<Task<bool>> works,
-        string otherwise
+        Func<string, string> edit,
+        Func<Task<bool>> verifyAsync,
+        string failureReason
     )
     {
         var (existed, before, isKept) = (File.Exists(file), RepositoryFile.Read(root, file), false);
-        var changed = change(before);
+        var changed = edit(before);
         using var undo = new ExitCleanup(Undo);
         RepositoryFile.Write(root, file, changed);
-        if (!await works())
+        if (!await verifyAsync())
         {
-            throw new UserError($"Nothing was written. {otherwise}");
+            throw new UserError($"Nothing was written. {failureReason}");
         }
 
         isKept = true;

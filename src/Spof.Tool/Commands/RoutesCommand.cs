@@ -16,36 +16,36 @@ internal static class RoutesCommand
         var source = new AssessmentSource(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "csv"), program);
         var command = new Command("routes", "List the dependencies of each route, consumer and job") { program };
         source.AddTo(command);
-        command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var system = (await source.LoadAsync(parsed, stderr, cancellationToken)).System;
             var projects = ConfiguredPrograms.GetAll(system);
             var wanted = source.Scan.Input.GetNames(parsed).FirstOrDefault();
-            var report = new RoutesReport(system, EntryRow.RowsOf(projects), wanted);
+            var report = new RoutesReport(system, EntryDependencyRow.FromProjects(projects), wanted);
             RoutesReport.WriteWarnings(stderr, system);
             if (report.IsEmpty)
             {
                 var services = system
-                    .JudgedTargets.SelectMany(target => new ServiceMap(target).Services)
+                    .AnalyzedTargets.SelectMany(target => new ServiceMap(target).Services)
                     .Select(service => service.Name);
                 string[] known = [.. services.Union(projects.Where(p => !p.Entries.IsEmpty).Select(p => p.AssemblyName))];
                 var problem =
                     known.Length == 0
                         ? "No program with routes, consumers or jobs was found."
-                        : $"No service or program is named '{wanted}'. The names are {Phrases.List(known, most: 20)}.";
+                        : $"No service or program is named '{wanted}'. The names are {Phrases.FormatList(known, maxShown: 20)}.";
                 throw new UserError(problem + PathOptions.SuggestFolder(source.Scan.Input.GetNames(parsed)));
             }
 
             switch (source.Output.GetFormat(parsed))
             {
                 case "csv":
-                    EntryCsv.Write(stdout, report.Calls);
+                    EntryDependencyCsv.Write(stdout, report.Calls);
                     break;
                 case FormatOptions.Json:
                     report.WriteJson(stdout);
                     break;
                 default:
-                    report.WriteText(stdout, source.Output.GetScreen(parsed));
+                    report.WriteText(stdout, source.Output.GetTerminalStyle(parsed));
                     break;
             }
 

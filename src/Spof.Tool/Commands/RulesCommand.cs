@@ -18,7 +18,7 @@ internal static class RulesCommand
             }
             else
             {
-                RuleList.Write(stdout, RuleBook.All, format.GetScreen(parsed));
+                RuleList.Write(stdout, RuleBook.All, format.GetTerminalStyle(parsed));
             }
         });
         return command;

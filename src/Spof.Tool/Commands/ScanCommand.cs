@@ -10,7 +10,7 @@ namespace Spof.Tool.Commands;
 /// <summary>The <c>spof scan</c> command, which analyzes a repository, writes the reports and applies the gate.</summary>
 internal static class ScanCommand
 {
-    public static Option<string?> FailOnOption() =>
+    public static Option<string?> CreateFailOnOption() =>
         new Option<string?>("--fail-on")
         {
             Description = "Exit with code 1 if a finding has this severity or a higher one. Default: error.",
@@ -21,7 +21,7 @@ internal static class ScanCommand
         var outputs = new OutputOptions();
         var options = new ScanOptions(outputs.Format);
         var baselines = new BaselineOptions(options);
-        var failOn = FailOnOption();
+        var failOn = CreateFailOnOption();
         var strict = new Option<bool>("--strict")
         {
             Description =
@@ -37,8 +37,8 @@ internal static class ScanCommand
             if (
                 result.Tokens is [var written]
                 && !(
-                    int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var losses)
-                    && losses is >= 2 and <= 10
+                    int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var maxOrder)
+                    && maxOrder is >= 2 and <= 10
                 )
             )
             {
@@ -46,7 +46,7 @@ internal static class ScanCommand
             }
         });
         var command = new Command("scan", "Find single points of failure and write reports");
-        foreach (var option in (Option[])[.. outputs.Files, failOn, strict, .. baselines.All, order])
+        foreach (var option in (Option[])[.. outputs.FileOutputOptions, failOn, strict, .. baselines.All, order])
         {
             command.Options.Add(option);
         }
@@ -56,89 +56,93 @@ internal static class ScanCommand
             async (parsed, cancellationToken) =>
             {
                 var watch = Stopwatch.StartNew();
-                var place = options.Place(parsed);
-                var targets = outputs.Targets(parsed, place.Root);
-                var detail = options.Detail(parsed);
+                var paths = options.ResolvePaths(parsed);
+                var targets = outputs.GetOutputTargets(parsed, paths.Root);
+                var detail = options.GetTextDetail(parsed);
                 var isSilent = options.IsSilent(parsed);
-                var kept = CreateOutputCache();
-                if (kept?.Show(stdout, stderr) is { } exitCode)
+                var outputCache = CreateOutputCache();
+                if (outputCache?.TryReplay(stdout, stderr) is { } exitCode)
                 {
                     return exitCode;
                 }
 
                 using var progress = new ProgressLine(stderr, enabled: !isSilent, everyStep: detail == TextDetail.Diagnostic);
-                var scanned = TimeSpan.Zero;
+                var scanDuration = TimeSpan.Zero;
                 var isComplete = false;
-                var (drawn, gate) = await TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), AnswerAsync, cancellationToken);
-                using var reports = drawn;
+                var (renderedReports, gate) = await TimeoutRunner.RunAsync(
+                    parsed.GetValue(options.TimeoutOption),
+                    ScanAndRenderAsync,
+                    cancellationToken
+                );
+                using var reports = renderedReports;
                 progress.Clear();
 
                 // Incomplete results are not cached: a limit on CPU time or memory may not apply to the next scan.
-                if (kept is null || !isComplete)
+                if (outputCache is null || !isComplete)
                 {
-                    WriteAnswer(stdout, stderr);
+                    WriteResults(stdout, stderr);
                 }
                 else
                 {
-                    kept.Write((int)gate.Code, stdout, stderr, WriteAnswer);
+                    outputCache.WriteAndStore((int)gate.Code, stdout, stderr, WriteResults);
                 }
 
                 return (int)gate.Code;
 
-                void WriteAnswer(TextWriter toOutput, TextWriter toError)
+                void WriteResults(TextWriter toOutput, TextWriter toError)
                 {
                     reports.Write(toOutput, toError);
                     if (detail == TextDetail.Diagnostic)
                     {
                         toError.WriteLine(
-                            $"time: {scanned.TotalSeconds:0.0} s to scan, {(watch.Elapsed - scanned).TotalSeconds:0.0} s to write {targets.Count} {(targets.Count == 1 ? "output" : "outputs")}"
+                            $"time: {scanDuration.TotalSeconds:0.0} s to scan, {(watch.Elapsed - scanDuration).TotalSeconds:0.0} s to write {targets.Count} {(targets.Count == 1 ? "output" : "outputs")}"
                         );
                     }
 
                     if (!isSilent || gate.Code != ExitCode.Passed)
                     {
-                        toError.WriteLine($"{(gate.Code == ExitCode.Nothing ? "spof" : "gate")}: {gate.Reason}");
+                        toError.WriteLine($"{(gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate")}: {gate.Reason}");
                     }
                 }
 
-                async Task<(Reports, GateResult)> AnswerAsync(CancellationToken limited)
+                async Task<(RenderedReports, GateResult)> ScanAndRenderAsync(CancellationToken timeoutToken)
                 {
-                    var request = options.Request(parsed) with
+                    var request = options.CreateRequest(parsed) with
                     {
-                        MaxOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
+                        MaxCutSetOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
                     };
                     var level = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
-                        : request.Settings.FailOn ?? FindingLevel.Error;
-                    var earlier = await baselines.LoadAsync(parsed, request, limited);
+                        : request.Settings.FailOnSeverity ?? FindingLevel.Error;
+                    var baseline = await baselines.LoadAsync(parsed, request, timeoutToken);
                     var budget = request.CreateBudget();
-                    var assessment = await Scan.RunAsync(request, budget, progress, limited);
-                    assessment = earlier is null ? assessment : await earlier.CompareAsync(assessment, request, limited);
+                    var assessment = await ScanPipeline.RunAsync(request, budget, progress, timeoutToken);
+                    assessment = baseline is null ? assessment : await baseline.CompareAsync(assessment, request, timeoutToken);
                     isComplete = !assessment.System.Gaps.Any(gap => gap.IsOverLimit);
-                    using var monitored = budget.Monitor("preparing the reports");
-                    scanned = watch.Elapsed;
-                    var judged = Gate.JudgeAssessment(
+                    using var monitored = budget.StartMonitoring("preparing the reports");
+                    scanDuration = watch.Elapsed;
+                    var gateResult = QualityGate.Evaluate(
                         assessment,
                         level,
                         parsed.GetValue(strict),
-                        request.Settings.BudgetGate,
+                        request.Settings.IsAvailabilityGateEnabled,
                         Path.GetFileName(request.ProjectFile)
                     );
-                    var next = options.Next(parsed, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
-                    var style = outputs.Style(parsed, detail, next) with
+                    var next = options.CreateNextCommands(parsed, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
+                    var style = outputs.CreateReportStyle(parsed, detail, next) with
                     {
-                        IsNewOnly = baselines.ShowsNewOnly(parsed, request.Settings),
+                        IsNewOnly = baselines.ShouldShowNewOnly(parsed, request.Settings),
                         ReadFile = request.ReadFile,
                     };
                     return (
-                        new Reports(
+                        new RenderedReports(
                             assessment,
-                            new(CommandLine.Version, (int)judged.Code, judged.Reason, level, request.Prefix),
+                            new(CommandLine.Version, (int)gateResult.Code, gateResult.Reason, level, request.FolderPathPrefix),
                             style,
                             targets,
-                            ScreenOf
+                            GetScreen
                         ),
-                        judged
+                        gateResult
                     );
                 }
 
@@ -146,18 +150,18 @@ internal static class ScanCommand
                 bool CanCacheOutput() =>
                     detail != TextDetail.Diagnostic
                     && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
-                    && !parsed.GetValue(options.Exact)
-                    && !parsed.GetValue(options.Restore)
-                    && parsed.GetValue(options.BinaryLog) is null
-                    && parsed.GetValue(options.Config) is null
-                    && parsed.GetValue(options.TimeLimit) is null
-                    && !baselines.IsNamed(parsed);
+                    && !parsed.GetValue(options.ExactEvaluationOption)
+                    && !parsed.GetValue(options.RestoreOption)
+                    && parsed.GetValue(options.BinaryLogOption) is null
+                    && parsed.GetValue(options.ConfigOption) is null
+                    && parsed.GetValue(options.TimeoutOption) is null
+                    && !baselines.HasExplicitBaseline(parsed);
 
-                KeptScreen? CreateOutputCache()
+                ConsoleOutputCache? CreateOutputCache()
                 {
                     if (
-                        parsed.GetValue(options.NoCache)
-                        || CacheLocation.Folder(place.Root) is not { } folder
+                        parsed.GetValue(options.NoCacheOption)
+                        || CacheLocation.GetCacheFolder(paths.Root) is not { } folder
                         || !CanCacheOutput()
                     )
                     {
@@ -167,13 +171,13 @@ internal static class ScanCommand
                     string[] keyParts =
                     [
                         .. parsed.Tokens.Select(t => t.Value),
-                        $"{options.Today(parsed):O}",
-                        .. targets.Select(t => $"{ScreenOf(t)}"),
+                        $"{options.GetScanDate(parsed):O}",
+                        .. targets.Select(t => $"{GetScreen(t)}"),
                     ];
-                    return new KeptScreen(folder, place, keyParts, cancellationToken);
+                    return new ConsoleOutputCache(folder, paths, keyParts, cancellationToken);
                 }
 
-                Screen ScreenOf(OutputTarget target) => outputs.ScreenOf(parsed, target, stdout, stderr);
+                TerminalStyle GetScreen(OutputTarget target) => outputs.GetScreen(parsed, target, stdout, stderr);
             }
         );
         return command;

@@ -14,7 +14,7 @@ namespace Spof.Tool.Commands;
 internal sealed class ScanOptions
 {
     private const string VerbosityName = "--verbosity";
-    private const string Diagnostic = "diagnostic";
+    private const string DiagnosticVerbosity = "diagnostic";
 
     /// <summary>The options that select the folder, solution or project to scan.</summary>
     public PathOptions Input { get; }
@@ -22,7 +22,7 @@ internal sealed class ScanOptions
     /// <summary>The options that select the format of standard output.</summary>
     public FormatOptions Output { get; }
 
-    public Option<string?> Root { get; } =
+    public Option<string?> RootOption { get; } =
         new("--root")
         {
             HelpName = "folder",
@@ -30,16 +30,16 @@ internal sealed class ScanOptions
                 "The repository root. Build files are read up to it, and SARIF paths are relative to it. Default: the nearest parent with .git, or the scanned folder.",
         };
 
-    public Option<string?> Config { get; } =
+    public Option<string?> ConfigOption { get; } =
         new("--config")
         {
             HelpName = "file",
             Description = "The configuration file. Default: spof.yml in the scanned folder or in a parent up to the root.",
         };
 
-    public Option<bool> NoConfig { get; } = new("--no-config") { Description = "Do not read a configuration file." };
+    public Option<bool> NoConfigOption { get; } = new("--no-config") { Description = "Do not read a configuration file." };
 
-    public Option<string?> Environment { get; } =
+    public Option<string?> EnvironmentOption { get; } =
         new("--environment")
         {
             HelpName = "name",
@@ -47,40 +47,40 @@ internal sealed class ScanOptions
                 "The environment that selects overlays and values files. Default: the one that each workload sets, or Production.",
         };
 
-    public Option<string?> Target { get; } =
+    public Option<string?> TargetOption { get; } =
         new("--target") { HelpName = "target", Description = "The ID or name of the deployment target to analyze." };
 
-    public Option<string[]> Values { get; } =
+    public Option<string[]> HelmValuesOption { get; } =
         new("--values")
         {
             HelpName = "file",
             Description = "A Helm values file. It applies to the chart that contains it, or else to all charts. Repeatable.",
         };
 
-    public Option<string[]> Set { get; } =
+    public Option<string[]> HelmSetOption { get; } =
         new("--set") { HelpName = "key=value", Description = "Set a value for all Helm charts. Repeatable." };
 
-    public Option<string[]> SetString { get; } =
+    public Option<string[]> HelmSetStringOption { get; } =
         new("--set-string") { HelpName = "key=value", Description = "Like --set, but the value is always a string." };
 
-    public Option<string[]> SetJson { get; } =
+    public Option<string[]> HelmSetJsonOption { get; } =
         new("--set-json") { HelpName = "key=json", Description = "Like --set, but the value is JSON." };
 
-    public Option<string[]> SetFile { get; } =
+    public Option<string[]> HelmSetFileOption { get; } =
         new("--set-file")
         {
             HelpName = "key=file",
             Description = "Like --set, but the value is read from a file in the scanned folder.",
         };
 
-    public Option<string[]> SetLiteral { get; } =
+    public Option<string[]> HelmSetLiteralOption { get; } =
         new("--set-literal")
         {
             HelpName = "key=value",
             Description = "Like --set, but commas and backslashes are kept as they are.",
         };
 
-    public Option<string[]> VariableFiles { get; } =
+    public Option<string[]> TerraformVariableFilesOption { get; } =
         new("--var-file")
         {
             HelpName = "file",
@@ -88,61 +88,61 @@ internal sealed class ScanOptions
                 "A Terraform variables file. It applies to the module that contains it, or else to all modules. Repeatable.",
         };
 
-    public Option<string[]> Variables { get; } =
+    public Option<string[]> TerraformVariablesOption { get; } =
         new("--var") { HelpName = "name=value", Description = "Set a variable for all Terraform root modules. Repeatable." };
 
-    public Option<string[]> Parameters { get; } =
+    public Option<string[]> TemplateParametersOption { get; } =
         new("--parameters")
         {
             HelpName = "file",
             Description = "A parameters file or a name=value pair for Bicep, ARM, CloudFormation or Aspire. Repeatable.",
         };
 
-    public Option<string> Verbosity { get; } =
+    public Option<string> VerbosityOption { get; } =
         new(VerbosityName, "-v")
         {
             HelpName = "level",
             Description =
                 "The level of detail: q[uiet], m[inimal], n[ormal], d[etailed], diag[nostic]. 'normal' adds the evidence of each finding.",
             Arity = ArgumentArity.ZeroOrOne,
-            DefaultValueFactory = result => result.Parent is OptionResult { Implicit: false } ? Diagnostic : "minimal",
+            DefaultValueFactory = result => result.Parent is OptionResult { Implicit: false } ? DiagnosticVerbosity : "minimal",
         };
 
-    public Option<bool> Quiet { get; } = new("--quiet", "-q") { Description = "The same as -v quiet." };
+    public Option<bool> QuietOption { get; } = new("--quiet", "-q") { Description = "The same as -v quiet." };
 
-    public Option<bool> NoLogo { get; } =
+    public Option<bool> NoLogoOption { get; } =
         new("--nologo") { Description = "Do not show progress, or the gate line of a scan that passes." };
 
-    public Option<bool> Exact { get; } =
+    public Option<bool> ExactEvaluationOption { get; } =
         new("--exact")
         {
             Description =
                 "Evaluate the projects with the installed SDK. This runs the repository's MSBuild code, but does not build or restore.",
         };
 
-    public Option<bool> Restore { get; } =
+    public Option<bool> RestoreOption { get; } =
         new("--restore")
         {
             Description =
                 "Restore NuGet packages first. This uses the network, writes obj folders and runs the repository's MSBuild code.",
         };
 
-    public Option<string?> BinaryLog { get; } =
+    public Option<string?> BinaryLogOption { get; } =
         new("--binlog")
         {
             HelpName = "file",
             Description = "Read the compiler arguments from the binary log of a full build (dotnet build -bl --no-incremental).",
         };
 
-    public Option<bool> NoCache { get; } = new("--no-cache") { Description = "Do not read or write the scan cache." };
+    public Option<bool> NoCacheOption { get; } = new("--no-cache") { Description = "Do not read or write the scan cache." };
 
     /// <summary>A hidden option that skips route analysis, used to measure how much time that analysis takes.</summary>
-    public Option<bool> NoRoutes { get; } = new("--no-routes") { Hidden = true };
+    public Option<bool> NoRoutesOption { get; } = new("--no-routes") { Hidden = true };
 
-    public Option<bool> IgnoreAcceptances { get; } =
+    public Option<bool> IgnoreAcceptancesOption { get; } =
         new("--ignore-acceptances") { Description = "Treat accepted risks like any other finding." };
 
-    public Option<string?> Now { get; } =
+    public Option<string?> CurrentDateOption { get; } =
         new("--now")
         {
             HelpName = "date",
@@ -150,7 +150,7 @@ internal sealed class ScanOptions
                 "Check expiry dates as of this date, such as 2027-03-31, or 30d from today. Default: SOURCE_DATE_EPOCH, or today.",
         };
 
-    public Option<decimal> Load { get; } =
+    public Option<decimal> LoadFactorOption { get; } =
         new("--load")
         {
             HelpName = "factor",
@@ -158,7 +158,7 @@ internal sealed class ScanOptions
             DefaultValueFactory = _ => 1,
         };
 
-    public Option<int?> TimeLimit { get; } = TimeLimitOption.Create();
+    public Option<int?> TimeoutOption { get; } = TimeLimitOption.Create();
 
     public Option<string?> LimitFactor { get; } = LimitFactorOption.Create();
 
@@ -168,8 +168,8 @@ internal sealed class ScanOptions
     {
         Input = new PathOptions(names);
         Output = output ?? new FormatOptions();
-        Verbosity.AcceptOnlyFromAmong("q", "quiet", "m", "minimal", "n", "normal", "d", "detailed", "diag", "diagnostic");
-        Load.Validators.Add(result =>
+        VerbosityOption.AcceptOnlyFromAmong("q", "quiet", "m", "minimal", "n", "normal", "d", "detailed", "diag", "diagnostic");
+        LoadFactorOption.Validators.Add(result =>
         {
             if (
                 result.Tokens is [var written]
@@ -192,33 +192,33 @@ internal sealed class ScanOptions
         foreach (
             var option in new Option[]
             {
-                Root,
-                Config,
-                NoConfig,
-                Environment,
-                Target,
-                Values,
-                Set,
-                SetString,
-                SetJson,
-                SetFile,
-                SetLiteral,
-                VariableFiles,
-                Variables,
-                Parameters,
-                Exact,
-                Restore,
-                BinaryLog,
-                NoCache,
-                NoRoutes,
-                IgnoreAcceptances,
-                Now,
-                Load,
-                TimeLimit,
+                RootOption,
+                ConfigOption,
+                NoConfigOption,
+                EnvironmentOption,
+                TargetOption,
+                HelmValuesOption,
+                HelmSetOption,
+                HelmSetStringOption,
+                HelmSetJsonOption,
+                HelmSetFileOption,
+                HelmSetLiteralOption,
+                TerraformVariableFilesOption,
+                TerraformVariablesOption,
+                TemplateParametersOption,
+                ExactEvaluationOption,
+                RestoreOption,
+                BinaryLogOption,
+                NoCacheOption,
+                NoRoutesOption,
+                IgnoreAcceptancesOption,
+                CurrentDateOption,
+                LoadFactorOption,
+                TimeoutOption,
                 LimitFactor,
-                Verbosity,
-                Quiet,
-                NoLogo,
+                VerbosityOption,
+                QuietOption,
+                NoLogoOption,
             }
         )
         {
@@ -226,129 +226,142 @@ internal sealed class ScanOptions
         }
     }
 
-    public TextDetail Detail(ParseResult parsed) =>
-        parsed.GetValue(Quiet)
+    public TextDetail GetTextDetail(ParseResult parsed) =>
+        parsed.GetValue(QuietOption)
             ? TextDetail.Quiet
-            : parsed.GetValue(Verbosity) switch
+            : parsed.GetValue(VerbosityOption) switch
             {
                 "q" or "quiet" => TextDetail.Quiet,
                 "n" or "normal" => TextDetail.Normal,
                 "d" or "detailed" => TextDetail.Detailed,
-                Diagnostic or "diag" => TextDetail.Diagnostic,
+                DiagnosticVerbosity or "diag" => TextDetail.Diagnostic,
                 _ => TextDetail.Minimal,
             };
 
     /// <summary>Determines whether progress and the closing gate line are suppressed.</summary>
-    public bool IsSilent(ParseResult parsed) => parsed.GetValue(NoLogo) || Detail(parsed) == TextDetail.Quiet;
+    public bool IsSilent(ParseResult parsed) => parsed.GetValue(NoLogoOption) || GetTextDetail(parsed) == TextDetail.Quiet;
 
     /// <summary>Determines whether diagnostic verbosity is requested, which adds details such as stack traces.</summary>
     public static bool IsDiagnostic(ParseResult parsed) =>
         parsed.CommandResult.Command.Options.OfType<Option<string>>().FirstOrDefault(o => o.Name == VerbosityName)
             is { } verbosity
-        && parsed.GetValue(verbosity) is Diagnostic or "diag";
+        && parsed.GetValue(verbosity) is DiagnosticVerbosity or "diag";
 
     /// <summary>Creates the follow-up commands that reports suggest, with the options that affect this scan's result.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="resultFile">The spof.json that the scan writes; null for none.</param>
-    public NextCommands Next(ParseResult parsed, string? resultFile)
+    public FollowUpCommands CreateNextCommands(ParseResult parsed, string? resultFile)
     {
         var path = Input.GetPath(parsed);
-        var singleValueOptions = new[] { Root, Config, Environment, Target, BinaryLog, Now, LimitFactor }
+        var singleValueOptions = new[]
+        {
+            RootOption,
+            ConfigOption,
+            EnvironmentOption,
+            TargetOption,
+            BinaryLogOption,
+            CurrentDateOption,
+            LimitFactor,
+        }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)));
         var repeatableOptions = new[]
         {
-            Values,
-            Set,
-            SetString,
-            SetJson,
-            SetFile,
-            SetLiteral,
-            VariableFiles,
-            Variables,
-            Parameters,
-        }.SelectMany(o => parsed.GetValue(o) ?? [], (o, value) => (o.Name, (string?)WithoutSecrets(value)));
-        var flags = new[] { NoConfig, Exact, IgnoreAcceptances }
+            HelmValuesOption,
+            HelmSetOption,
+            HelmSetStringOption,
+            HelmSetJsonOption,
+            HelmSetFileOption,
+            HelmSetLiteralOption,
+            TerraformVariableFilesOption,
+            TerraformVariablesOption,
+            TemplateParametersOption,
+        }.SelectMany(o => parsed.GetValue(o) ?? [], (o, value) => (o.Name, (string?)MaskSecrets(value)));
+        var flags = new[] { NoConfigOption, ExactEvaluationOption, IgnoreAcceptancesOption }
             .Where(o => parsed.GetValue(o))
             .Select(o => (o.Name, (string?)null));
         var options = singleValueOptions.Concat(repeatableOptions).Concat(flags);
-        if (parsed.GetValue(Load) is var load and not 1m)
+        if (parsed.GetValue(LoadFactorOption) is var load and not 1m)
         {
-            options = options.Append((Load.Name, load.ToString(CultureInfo.InvariantCulture)));
+            options = options.Append((LoadFactorOption.Name, load.ToString(CultureInfo.InvariantCulture)));
         }
 
-        return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
+        return new FollowUpCommands(path == "." ? null : path, resultFile, [.. options]);
     }
 
     /// <summary>Creates an object that scans an earlier revision of the repository with the same options.</summary>
-    public EarlierState Earlier(ParseResult parsed, CancellationToken cancellationToken) =>
-        new(Place(parsed).Root, copy => Request(parsed, copy), cancellationToken);
+    public BaselineLoader CreateEarlierState(ParseResult parsed, CancellationToken cancellationToken) =>
+        new(ResolvePaths(parsed).Root, copy => CreateRequest(parsed, copy), cancellationToken);
 
     /// <summary>Creates the scan request from the command line, the configuration file and the accepted risks.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="copy">A folder with an earlier revision, which is read instead of the root; null for none.</param>
+    /// <param name="rootCopy">A folder with an earlier revision, which is read instead of the root; null for none.</param>
     /// <exception cref="UserError">The path does not exist, or the configuration is invalid.</exception>
-    public ScanRequest Request(ParseResult parsed, string? copy = null)
+    public ScanRequest CreateRequest(ParseResult parsed, string? rootCopy = null)
     {
-        var (folder, projectFile, root) = Place(parsed);
-        string InCopy(string original) =>
-            copy is not null && ScanRoot.IsBelow(root, original)
-                ? Path.GetFullPath(Path.GetRelativePath(root, original), copy)
+        var (folder, projectFile, root) = ResolvePaths(parsed);
+        string MapToCopy(string original) =>
+            rootCopy is not null && ScanRoot.IsSameOrUnder(root, original)
+                ? Path.GetFullPath(Path.GetRelativePath(root, original), rootCopy)
                 : original;
         var config =
-            parsed.GetValue(Config) is { } named
-            && copy is not null
-            && InCopy(Path.GetFullPath(named)) is var earlier
+            parsed.GetValue(ConfigOption) is { } named
+            && rootCopy is not null
+            && MapToCopy(Path.GetFullPath(named)) is var earlier
             && File.Exists(earlier)
                 ? earlier
-                : parsed.GetValue(Config);
-        var noConfig = parsed.GetValue(NoConfig);
-        var today = Today(parsed);
-        var settings = noConfig ? SpofSettings.Default : ReadStatements(SettingsFile.Load);
+                : parsed.GetValue(ConfigOption);
+        var noConfig = parsed.GetValue(NoConfigOption);
+        var today = GetScanDate(parsed);
+        var settings = noConfig ? SpofSettings.Default : ReadConfigurationFile(SettingsFile.Load);
         var effectiveSettings = ApplyDeploymentOptions(parsed, settings, folder);
-        var mappedProjectFile = projectFile is not null && File.Exists(InCopy(projectFile)) ? InCopy(projectFile) : null;
+        var mappedProjectFile = projectFile is not null && File.Exists(MapToCopy(projectFile)) ? MapToCopy(projectFile) : null;
         return new ScanRequest
         {
-            Folder = InCopy(folder),
+            Folder = MapToCopy(folder),
             ProjectFile = mappedProjectFile,
-            Root = InCopy(root),
+            Root = MapToCopy(root),
             Settings = effectiveSettings,
             Risks = LoadRisks(),
             Today = today,
             LimitFactor = LimitFactorOption.GetFactor(parsed, LimitFactor),
-            Environment = parsed.GetValue(Environment),
-            Target = parsed.GetValue(Target),
-            LoadFactor = parsed.GetValue(Load),
-            IsExact = parsed.GetValue(Exact),
-            Restores = parsed.GetValue(Restore),
-            SkipsEntries = parsed.GetValue(NoRoutes),
-            CacheFolder = parsed.GetValue(NoCache) ? null : CacheLocation.Folder(root),
+            Environment = parsed.GetValue(EnvironmentOption),
+            Target = parsed.GetValue(TargetOption),
+            LoadFactor = parsed.GetValue(LoadFactorOption),
+            ShouldEvaluateWithSdk = parsed.GetValue(ExactEvaluationOption),
+            ShouldRestorePackages = parsed.GetValue(RestoreOption),
+            ShouldSkipRouteAnalysis = parsed.GetValue(NoRoutesOption),
+            CacheFolder = parsed.GetValue(NoCacheOption) ? null : CacheLocation.GetCacheFolder(root),
             BinaryLog = GetBinaryLog(),
         };
 
         string? GetBinaryLog() =>
-            parsed.GetValue(BinaryLog) is { } log && copy is null ? ExistingFile(log, BinaryLog.Name) : null;
+            parsed.GetValue(BinaryLogOption) is { } log && rootCopy is null
+                ? RequireExistingFile(log, BinaryLogOption.Name)
+                : null;
 
         AcceptedRisks LoadRisks()
         {
-            if (parsed.GetValue(IgnoreAcceptances))
+            if (parsed.GetValue(IgnoreAcceptancesOption))
             {
-                return AcceptedRisks.None with { IsIgnored = true };
+                return AcceptedRisks.None with { ShouldIgnoreAcceptances = true };
             }
 
-            return noConfig ? AcceptedRisks.None : ReadStatements((file, from, upTo) => RisksFile.Load(file, from, upTo, today));
+            return noConfig
+                ? AcceptedRisks.None
+                : ReadConfigurationFile((file, from, upTo) => RisksFile.Load(file, from, upTo, today));
         }
 
         // If the file of an earlier commit is invalid, the current file is used. Otherwise no change could fix the error.
-        T ReadStatements<T>(Func<string?, string, string, T> read)
+        T ReadConfigurationFile<T>(Func<string?, string, string, T> read)
         {
             try
             {
-                return read(config, InCopy(folder), InCopy(root));
+                return read(config, MapToCopy(folder), MapToCopy(root));
             }
-            catch (SettingsException) when (copy is not null)
+            catch (SettingsException) when (rootCopy is not null)
             {
-                return read(parsed.GetValue(Config), folder, root);
+                return read(parsed.GetValue(ConfigOption), folder, root);
             }
         }
     }
@@ -358,32 +371,52 @@ internal sealed class ScanOptions
     {
         var deployments = settings.Deployments with
         {
-            Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ScannedFile(Values, file, folder))],
-            Set = [.. parsed.GetValue(Set) ?? []],
-            SetString = [.. parsed.GetValue(SetString) ?? []],
-            SetJson = [.. parsed.GetValue(SetJson) ?? []],
-            SetFile = [.. (parsed.GetValue(SetFile) ?? []).SelectMany(list => list.Split(',')).Select(ResolveFileAssignment)],
-            SetLiteral = [.. parsed.GetValue(SetLiteral) ?? []],
-            VariableFiles = [.. (parsed.GetValue(VariableFiles) ?? []).Select(file => ScannedFile(VariableFiles, file, folder))],
-            Variables = [.. (parsed.GetValue(Variables) ?? []).Select(ValidateVariable)],
-            Parameters = [.. settings.Deployments.Parameters, .. (parsed.GetValue(Parameters) ?? []).Select(ResolveParameter)],
+            ValuesFiles =
+            [
+                .. (parsed.GetValue(HelmValuesOption) ?? []).Select(file =>
+                    GetPathInScannedFolder(HelmValuesOption, file, folder)
+                ),
+            ],
+            SetArguments = [.. parsed.GetValue(HelmSetOption) ?? []],
+            SetStringArguments = [.. parsed.GetValue(HelmSetStringOption) ?? []],
+            SetJsonArguments = [.. parsed.GetValue(HelmSetJsonOption) ?? []],
+            SetFileArguments =
+            [
+                .. (parsed.GetValue(HelmSetFileOption) ?? []).SelectMany(list => list.Split(',')).Select(ResolveFileAssignment),
+            ],
+            SetLiteralArguments = [.. parsed.GetValue(HelmSetLiteralOption) ?? []],
+            VariableFiles =
+            [
+                .. (parsed.GetValue(TerraformVariableFilesOption) ?? []).Select(file =>
+                    GetPathInScannedFolder(TerraformVariableFilesOption, file, folder)
+                ),
+            ],
+            Variables = [.. (parsed.GetValue(TerraformVariablesOption) ?? []).Select(ValidateVariable)],
+            Parameters =
+            [
+                .. settings.Deployments.Parameters,
+                .. (parsed.GetValue(TemplateParametersOption) ?? []).Select(ResolveParameter),
+            ],
         };
         return settings with { Deployments = deployments };
 
         string ResolveFileAssignment(string assignment) =>
             assignment.Split('=', 2) is [var key, var file]
-                ? $"{key}={ScannedFile(SetFile, file, folder)}"
-                : throw new UserError($"{SetFile.Name} must have the form key=file.");
+                ? $"{key}={GetPathInScannedFolder(HelmSetFileOption, file, folder)}"
+                : throw new UserError($"{HelmSetFileOption.Name} must have the form key=file.");
 
         string ValidateVariable(string assignment) =>
-            assignment.Contains('=') ? assignment : throw new UserError($"{Variables.Name} must have the form name=value.");
+            assignment.Contains('=')
+                ? assignment
+                : throw new UserError($"{TerraformVariablesOption.Name} must have the form name=value.");
 
-        string ResolveParameter(string value) => value.Contains('=') ? value : ScannedFile(Parameters, value, folder);
+        string ResolveParameter(string value) =>
+            value.Contains('=') ? value : GetPathInScannedFolder(TemplateParametersOption, value, folder);
     }
 
     /// <summary>Returns the scanned folder, the solution or project file if one was specified, and the repository root.</summary>
     /// <exception cref="UserError">The path does not exist or is not below the root.</exception>
-    public (string Folder, string? ProjectFile, string Root) Place(ParseResult parsed)
+    public (string Folder, string? ProjectFile, string Root) ResolvePaths(ParseResult parsed)
     {
         var path = Input.GetPath(parsed);
         var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
@@ -400,22 +433,22 @@ internal sealed class ScanOptions
         }
 
         var folder = isFile ? Path.GetDirectoryName(full)! : full;
-        var root = parsed.GetValue(Root) is { } named
+        var root = parsed.GetValue(RootOption) is { } named
             ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(named))
-            : RepositoryRoot(folder);
-        if (!Directory.Exists(root) || !ScanRoot.IsBelow(root, folder))
+            : FindRepositoryRoot(folder);
+        if (!Directory.Exists(root) || !ScanRoot.IsSameOrUnder(root, folder))
         {
             throw new UserError($"The root '{root}' does not contain '{path}'.");
         }
 
-        NamedPath.Check(path, root);
+        CommandLinePath.Validate(path, root);
         return (folder, isFile ? full : null, root);
     }
 
     /// <summary>
     /// Masks values of a chart or template that may be secrets. File names, small counts and Booleans are kept.
     /// </summary>
-    public static string WithoutSecrets(string assignments)
+    public static string MaskSecrets(string assignments)
     {
         if (assignments.StartsWith('{'))
         {
@@ -433,16 +466,16 @@ internal sealed class ScanOptions
         return isSafeToShow ? assignments : assignments.Split('=')[0] + "=…";
     }
 
-    private static string ScannedFile(Option option, string path, string folder) =>
-        ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)
+    private static string GetPathInScannedFolder(Option option, string path, string folder) =>
+        RequireExistingFile(path, option.Name) is var full && ScanRoot.IsSameOrUnder(folder, full)
             ? Path.GetRelativePath(folder, full).Replace('\\', '/')
             : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder.");
 
-    private static string ExistingFile(string path, string option) =>
-        File.Exists(path) ? NamedPath.Check(path) : throw new UserError($"{option}: '{path}' does not exist.");
+    private static string RequireExistingFile(string path, string option) =>
+        File.Exists(path) ? CommandLinePath.Validate(path) : throw new UserError($"{option}: '{path}' does not exist.");
 
     /// <summary>Returns the date of the scan: <c>--now</c>, else <c>SOURCE_DATE_EPOCH</c>, else the current UTC date.</summary>
-    public DateOnly Today(ParseResult parsed)
+    public DateOnly GetScanDate(ParseResult parsed)
     {
         var utc =
             long.TryParse(
@@ -455,10 +488,12 @@ internal sealed class ScanOptions
                 ? DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime
                 : DateTime.UtcNow;
         var today = DateOnly.FromDateTime(utc);
-        return parsed.GetValue(Now) is { } now ? DateText.Parse(Now.Name, now, today) : today;
+        return parsed.GetValue(CurrentDateOption) is { } now
+            ? DateArgumentParser.Parse(CurrentDateOption.Name, now, today)
+            : today;
     }
 
-    private static string RepositoryRoot(string folder)
+    private static string FindRepositoryRoot(string folder)
     {
         for (var at = folder; at is not null; at = Path.GetDirectoryName(at))
         {

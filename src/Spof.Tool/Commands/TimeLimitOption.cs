@@ -20,37 +20,37 @@ internal static class TimeLimitOption
                 result.Tokens is [var written]
                 && !(
                     int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
-                    && seconds is > 0 and <= Longest
+                    && seconds is > 0 and <= MaxSeconds
                 )
             )
             {
-                result.AddError($"--time-limit must be a number of seconds from 1 to {Longest}.");
+                result.AddError($"--time-limit must be a number of seconds from 1 to {MaxSeconds}.");
             }
         });
         return option;
     }
 
     /// <summary>The maximum timeout, one day. Timers do not support much more than three weeks.</summary>
-    private const int Longest = 24 * 60 * 60;
+    private const int MaxSeconds = 24 * 60 * 60;
 
     /// <summary>Sets the action of a command. Its output is buffered, so that nothing is written if it times out.</summary>
     /// <param name="command">The command.</param>
-    /// <param name="limit">The timeout option of the command.</param>
+    /// <param name="timeoutOption">The timeout option of the command.</param>
     /// <param name="stdout">The writer that receives the buffered output.</param>
-    /// <param name="answer">Writes the output and returns the exit code.</param>
-    public static void SetAnswer(
+    /// <param name="action">Writes the output and returns the exit code.</param>
+    public static void SetActionWithTimeout(
         this Command command,
-        Option<int?> limit,
+        Option<int?> timeoutOption,
         TextWriter stdout,
-        Func<ParseResult, TextWriter, CancellationToken, Task<int>> answer
+        Func<ParseResult, TextWriter, CancellationToken, Task<int>> action
     ) =>
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
                 using var text = new StringWriter { NewLine = stdout.NewLine };
-                var code = await TimeLimit.RunAsync(
-                    parsed.GetValue(limit),
-                    limited => answer(parsed, text, limited),
+                var code = await TimeoutRunner.RunAsync(
+                    parsed.GetValue(timeoutOption),
+                    limited => action(parsed, text, limited),
                     cancellationToken
                 );
                 stdout.Write(text.ToString());

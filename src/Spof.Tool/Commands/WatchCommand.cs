@@ -13,7 +13,7 @@ namespace Spof.Tool.Commands;
 internal static class WatchCommand
 {
     /// <summary>The delay between a file change and the scan, because editors save a file in several steps.</summary>
-    private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan DebounceDelay = TimeSpan.FromMilliseconds(50);
 
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
@@ -24,11 +24,11 @@ internal static class WatchCommand
             async (parsed, cancellationToken) =>
             {
                 var isJson = options.Output.IsJson(parsed);
-                var screen = options.Output.GetScreen(parsed);
+                var screen = options.Output.GetTerminalStyle(parsed);
                 var saves = Channel.CreateBounded<bool>(
                     new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
                 );
-                using var watcher = Watch(options.Place(parsed).Root, () => saves.Writer.TryWrite(true));
+                using var watcher = CreateWatcher(options.ResolvePaths(parsed).Root, () => saves.Writer.TryWrite(true));
                 var before = await ScanAsync();
                 if (isJson)
                 {
@@ -38,19 +38,25 @@ internal static class WatchCommand
                 }
                 else
                 {
-                    new TextReport(stdout, before, options.Detail(parsed), options.Next(parsed, null), screen).Write();
+                    new TextReport(
+                        stdout,
+                        before,
+                        options.GetTextDetail(parsed),
+                        options.CreateNextCommands(parsed, null),
+                        screen
+                    ).Write();
                 }
 
                 await stderr.WriteLineAsync("spof: Watching for changes. Press Ctrl+C to exit.");
                 while (await saves.Reader.WaitToReadAsync(cancellationToken))
                 {
                     var time = Stopwatch.StartNew();
-                    await Task.Delay(Settling, cancellationToken);
+                    await Task.Delay(DebounceDelay, cancellationToken);
                     saves.Reader.TryRead(out _);
                     try
                     {
                         var now = await ScanAsync();
-                        var compared = Comparison.Compare(now, BaselineBuilder.Build(before));
+                        var compared = BaselineComparison.Compare(now, BaselineBuilder.Build(before));
                         if (compared.Changes!.Broken is [var broken, ..])
                         {
                             // A partly written file hides findings, which must not be reported as fixed.
@@ -58,18 +64,18 @@ internal static class WatchCommand
                         }
 
                         before = now;
-                        if (!compared.Changes.IsSilent && isJson)
+                        if (!compared.Changes.HasNothingToReport && isJson)
                         {
-                            await stdout.WriteLineAsync(ChangeReport.Json(compared));
+                            await stdout.WriteLineAsync(ChangeReport.FormatJson(compared));
                         }
-                        else if (!compared.Changes.IsSilent)
+                        else if (!compared.Changes.HasNothingToReport)
                         {
                             await stdout.WriteLineAsync();
-                            ChangeReport.WriteText(stdout, compared, screen, options.Detail(parsed));
+                            ChangeReport.WriteText(stdout, compared, screen, options.GetTextDetail(parsed));
                         }
 
                         await stderr.WriteLineAsync(
-                            $"spof: {(compared.Changes.IsSilent ? "no change" : "scanned")} ({time.Elapsed.TotalSeconds:0.0} s)"
+                            $"spof: {(compared.Changes.HasNothingToReport ? "no change" : "scanned")} ({time.Elapsed.TotalSeconds:0.0} s)"
                         );
                     }
                     catch (Exception problem) when (problem is UserError or SettingsException or IOException)
@@ -79,9 +85,9 @@ internal static class WatchCommand
                 }
 
                 Task<Assessment> ScanAsync() =>
-                    TimeLimit.RunAsync(
-                        parsed.GetValue(options.TimeLimit),
-                        limited => Scan.RunAsync(options.Request(parsed), null, limited),
+                    TimeoutRunner.RunAsync(
+                        parsed.GetValue(options.TimeoutOption),
+                        limited => ScanPipeline.RunAsync(options.CreateRequest(parsed), null, limited),
                         cancellationToken
                     );
             }
@@ -89,20 +95,20 @@ internal static class WatchCommand
         return command;
     }
 
-    private static FileSystemWatcher Watch(string root, Action saved)
+    private static FileSystemWatcher CreateWatcher(string root, Action onSaved)
     {
         var watcher = new FileSystemWatcher(root) { IncludeSubdirectories = true };
 
         void OnChange(object sender, FileSystemEventArgs change)
         {
-            var isOfTools =
+            var isToolOutput =
                 Path.GetRelativePath(root, change.FullPath)
                     .Split(Path.DirectorySeparatorChar)
-                    .Any(name => name is "bin" or "obj" || ToolFolders.IsOne(name))
+                    .Any(name => name is "bin" or "obj" || ToolFolderClassifier.IsAlwaysIgnored(name))
                 || Path.GetExtension(change.FullPath) is ".log" or ".txt";
-            if (!isOfTools)
+            if (!isToolOutput)
             {
-                saved();
+                onSaved();
             }
         }
 
@@ -112,7 +118,7 @@ internal static class WatchCommand
         watcher.Renamed += OnChange;
 
         // The watcher raises an error when there are too many changes to report individually.
-        watcher.Error += (_, _) => saved();
+        watcher.Error += (_, _) => onSaved();
         watcher.EnableRaisingEvents = true;
         return watcher;
     }

@@ -7,7 +7,7 @@ using Spof.Model.Json;
 namespace Spof.Tool.Fleets;
 
 /// <summary>The result of scanning one repository of a fleet.</summary>
-internal enum Outcome
+internal enum RepositoryScanOutcome
 {
     Scanned,
 
@@ -22,21 +22,24 @@ internal enum Outcome
 }
 
 /// <summary>Scans each repository in a separate process, so that one that exhausts time or memory affects no other.</summary>
-/// <param name="work">The folder that receives the results.</param>
+/// <param name="workFolder">The folder that receives the results.</param>
 /// <param name="options">The options of <c>spof fragment</c> that affect the result.</param>
-/// <param name="seconds">The timeout of each step for one repository, in seconds.</param>
-/// <param name="resumes">True to skip repositories whose result is up to date.</param>
-internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds, bool resumes)
+/// <param name="timeoutSeconds">The timeout of each step for one repository, in seconds.</param>
+/// <param name="shouldResume">True to skip repositories whose result is up to date.</param>
+internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, int timeoutSeconds, bool shouldResume)
 {
     /// <summary>The free space, in bytes, below which a disk is considered full.</summary>
-    private const int LeastSpace = 1024 * 1024;
+    private const int MinFreeDiskBytes = 1024 * 1024;
 
     /// <summary>The command line that starts this tool.</summary>
     private static readonly string[] ToolCommand = GetToolCommand();
 
     /// <summary>Scans one repository and stores its fragment, log and status.</summary>
     /// <returns>The outcome, and either the elapsed time or the error message.</returns>
-    public async Task<(Outcome Outcome, string Detail)> RunAsync(ListedRepository repository, CancellationToken cancellationToken)
+    public async Task<(RepositoryScanOutcome Outcome, string Detail)> RunAsync(
+        ListedRepository repository,
+        CancellationToken cancellationToken
+    )
     {
         var (time, log) = (Stopwatch.StartNew(), new StringWriter { NewLine = "\n" });
         try
@@ -47,37 +50,40 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             try
             {
                 key = await ComputeKeyAsync(repository, log, cancellationToken);
-                if (resumes && work.StatusOf(repository.Name)?.Key == key)
+                if (shouldResume && workFolder.ReadStatus(repository.Name)?.Key == key)
                 {
-                    return (Outcome.Unchanged, "");
+                    return (RepositoryScanOutcome.Unchanged, "");
                 }
 
-                work.Clear(repository.Name);
+                workFolder.DeleteResult(repository.Name);
                 fragment.Write(await ScanAsync(repository, log, cancellationToken));
             }
             catch (UserError problem)
             {
                 (key, error) = (null, problem.Message);
-                work.Clear(repository.Name);
+                workFolder.DeleteResult(repository.Name);
                 FragmentFile.Write(
                     fragment,
-                    [FragmentFile.Store(Fragment.OfFailure(repository.Name, CommandLine.Version, error))]
+                    [FragmentFile.Serialize(RepositoryFragment.CreateFailed(repository.Name, CommandLine.Version, error))]
                 );
             }
 
-            work.Keep(
+            workFolder.SaveResult(
                 repository.Name,
                 fragment.ToArray(),
                 log.ToString(),
                 new(key, Math.Round(time.Elapsed.TotalSeconds, 2), error)
             );
             return error is null
-                ? (Outcome.Scanned, string.Create(CultureInfo.InvariantCulture, $"{time.Elapsed.TotalSeconds:0.0} s"))
-                : (Outcome.Failed, error);
+                ? (
+                    RepositoryScanOutcome.Scanned,
+                    string.Create(CultureInfo.InvariantCulture, $"{time.Elapsed.TotalSeconds:0.0} s")
+                )
+                : (RepositoryScanOutcome.Failed, error);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
-            return (Outcome.Lost, problem.Message);
+            return (RepositoryScanOutcome.Lost, problem.Message);
         }
     }
 
@@ -108,15 +114,15 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
                 log,
                 cancellationToken
             );
-            return RepositoryContent.KeyOf(options, [head]);
+            return RepositoryContent.ComputeKey(options, [head]);
         }
 
-        return CanList(repository.Source)
-            ? new RepositoryContent(repository.Source, cancellationToken).KeyOf(options)
+        return IsReadableNonEmptyFolder(repository.Source)
+            ? new RepositoryContent(repository.Source, cancellationToken).ComputeKey(options)
             : throw new UserError("the source is not a readable folder");
     }
 
-    private static bool CanList(string folder)
+    private static bool IsReadableNonEmptyFolder(string folder)
     {
         try
         {
@@ -168,7 +174,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             );
             return await File.ReadAllBytesAsync(file, cancellationToken);
         }
-        catch (UserError problem) when (new DriveInfo(temporary.Path).AvailableFreeSpace < LeastSpace)
+        catch (UserError problem) when (new DriveInfo(temporary.Path).AvailableFreeSpace < MinFreeDiskBytes)
         {
             // A full disk is not the repository's fault. Otherwise this worker would fail every repository and still exit with 0.
             throw new IOException($"the disk of '{Path.GetTempPath()}' is full", problem);
@@ -187,8 +193,8 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
     )
     {
         using var limited = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limited.CancelAfter(TimeSpan.FromSeconds(seconds));
-        using var process = Start(command, temporary);
+        limited.CancelAfter(TimeSpan.FromSeconds(timeoutSeconds));
+        using var process = StartProcess(command, temporary);
         using var child = ExitCleanup.CreateForChild(process);
         try
         {
@@ -206,12 +212,12 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new UserError($"{failure} within {seconds} s");
+            throw new UserError($"{failure} within {timeoutSeconds} s");
         }
     }
 
     /// <exception cref="IOException">The program cannot be started on this machine.</exception>
-    private static Process Start(string[] command, ScratchFolder? temporary)
+    private static Process StartProcess(string[] command, ScratchFolder? temporary)
     {
         var start = new ProcessStartInfo(command[0], command[1..])
         {
@@ -242,7 +248,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
 
         try
         {
-            start.FileName = ProgramPath.Find(start.FileName);
+            start.FileName = ExecutableLocator.Find(start.FileName);
             return Process.Start(start)!;
         }
         catch (Win32Exception problem)

@@ -12,7 +12,7 @@ namespace Spof.Tool.Fleets;
 internal static class FragmentScan
 {
     /// <summary>The size limit for ownership files. GitHub ignores a CODEOWNERS file larger than 3 MB.</summary>
-    private const int LargestOwnerFile = 3 * 1024 * 1024;
+    private const int MaxOwnerFileBytes = 3 * 1024 * 1024;
 
     /// <summary>Scans a repository and returns its serialized fragment.</summary>
     /// <param name="request">The repository and settings to scan.</param>
@@ -29,47 +29,51 @@ internal static class FragmentScan
     )
     {
         var content = new RepositoryContent(request.Root, cancellationToken);
-        var head = new FragmentHead(name, content.KeyOf(options), CommandLine.Version)
+        var head = new FragmentHeader(name, content.ComputeKey(options), CommandLine.Version)
         {
-            FragmentVersion = FragmentHead.Layout,
+            FragmentVersion = FragmentHeader.CurrentFormatVersion,
             Commit = content.Commit,
         };
         var budget = request.CreateBudget();
-        var open = await Scan.ReadOpenAsync(request, budget, progress, cancellationToken);
-        var found = budget.Run("analyzing the system", () =>
-            SystemAnalyzer.Analyse(open.System, new AnalysisOptions { Availability = false, Advice = false }, cancellationToken)
+        var open = await ScanPipeline.ReadPartialSystemAsync(request, budget, progress, cancellationToken);
+        var rawAssessment = budget.Run("analyzing the system", () =>
+            SystemAnalyzer.Analyze(
+                open.System,
+                new AnalysisOptions { ShouldEstimateAvailability = false, ShouldRecommendFixes = false },
+                cancellationToken
+            )
         );
-        var judged = SystemAnalyzer.JudgeBySettings(found, request.Settings, request.Risks, request.Today);
+        var assessment = SystemAnalyzer.ApplySettings(rawAssessment, request.Settings, request.Risks, request.Today);
 
-        var readable = content
+        var ownerFiles = content
             .Files.Where(file =>
-                (BackstageCatalog.IsFile(file) || Path.GetFileName(file) == "CODEOWNERS")
-                && new FileInfo(file).Length <= LargestOwnerFile
+                (BackstageCatalog.IsCatalogFile(file) || Path.GetFileName(file) == "CODEOWNERS")
+                && new FileInfo(file).Length <= MaxOwnerFileBytes
             )
             .ToArray();
         var catalogs = (
-            from file in readable
-            let path = SettingsFile.Shown(file, request.Folder)
+            from file in ownerFiles
+            let path = SettingsFile.GetDisplayPath(file, request.Folder)
             where
-                BackstageCatalog.IsFile(file)
-                && ScanRoot.IsBelow(request.Folder, file)
-                && SideFolders.PurposeOf(path) is Purpose.Product or Purpose.Tool
+                BackstageCatalog.IsCatalogFile(file)
+                && ScanRoot.IsSameOrUnder(request.Folder, file)
+                && NonProductFolders.GetPurpose(path) is FolderPurpose.Product or FolderPurpose.Tool
             select BackstageCatalog.Read(path, SettingsFile.Read(file, request.Root))
         ).ToArray();
         var codeOwnersFile = CodeOwners
-            .Places.Select(place => Path.GetFullPath(place, request.Root))
-            .FirstOrDefault(readable.Contains);
+            .SearchPaths.Select(place => Path.GetFullPath(place, request.Root))
+            .FirstOrDefault(ownerFiles.Contains);
         var owners = new CodeOwners(codeOwnersFile is null ? "" : SettingsFile.Read(codeOwnersFile, request.Root));
         var fragment = open.ToFragment(
             head,
-            found.Findings,
-            judged.Findings,
+            rawAssessment.Findings,
+            assessment.Findings,
             request.Settings,
             [.. catalogs.SelectMany(c => c.Entities)],
-            path => owners.OwnersOf(new SourcePosition(path, 1).FromRoot(request.Prefix).Path)
+            path => owners.GetOwners(new SourcePosition(path, 1).ToRepositoryRelative(request.FolderPathPrefix).Path)
         );
         var system = fragment.Body.System;
-        return FragmentFile.Store(
+        return FragmentFile.Serialize(
             fragment with
             {
                 Body = fragment.Body with
@@ -77,7 +81,7 @@ internal static class FragmentScan
                     System = system with
                     {
                         Gaps = [.. system.Gaps, .. catalogs.SelectMany(c => c.Gaps)],
-                        Remarks = judged.System.Remarks.RemoveAll(r => r.IsStale),
+                        Remarks = assessment.System.Remarks.RemoveAll(r => r.IsStale),
                     },
                 },
             }

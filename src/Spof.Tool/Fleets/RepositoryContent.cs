@@ -10,7 +10,7 @@ internal sealed class RepositoryContent
     private readonly string _root;
 
     /// <summary>The links and unreadable paths that were skipped. They are part of the key because a scan reports them.</summary>
-    private readonly List<string> _passed = [];
+    private readonly List<string> _skippedPaths = [];
 
     /// <param name="root">The full path of the repository root.</param>
     /// <param name="cancellationToken">Cancels the enumeration of the files.</param>
@@ -18,21 +18,23 @@ internal sealed class RepositoryContent
     {
         _root = root;
         var (gaps, synthesised, scanned) = (new List<Gap>(), new List<string>(), new ScanRoot(root));
-        var walk = new FolderWalk(scanned, gaps)
+        var walk = new FolderWalker(scanned, gaps)
         {
-            WithHidden = true,
-            OnLink = (link, target) => _passed.Add($"{scanned.Relative(link)} {scanned.Relative(target)}"),
-            OnFilled = (folder, entries) => synthesised.AddRange(ToolFolders.Synthesised(folder, entries)),
+            IncludeHiddenFolders = true,
+            OnFolderLink = (link, target) =>
+                _skippedPaths.Add($"{scanned.GetRelativePath(link)} {scanned.GetRelativePath(target)}"),
+            OnToolOutputFolder = (folder, entries) =>
+                synthesised.AddRange(ToolFolderClassifier.GetCdkTemplatePaths(folder, entries)),
         };
         Files =
         [
-            .. walk.Files(root, cancellationToken)
+            .. walk.EnumerateFiles(root, cancellationToken)
                 .ToList()
                 .Concat(synthesised)
                 .Where(file => !file.EndsWith(Model.Json.FragmentFile.Extension, StringComparison.Ordinal)),
         ];
-        _passed.AddRange(gaps.Select(gap => gap.At.Path));
-        Commit = Git.CommitOf(root);
+        _skippedPaths.AddRange(gaps.Select(gap => gap.At.Path));
+        Commit = Git.GetHeadCommit(root);
     }
 
     /// <summary>The full paths of the files, in a deterministic order.</summary>
@@ -41,7 +43,7 @@ internal sealed class RepositoryContent
     public string? Commit { get; }
 
     /// <summary>Computes a fragment's cache key: a hash of the tool's build, the relevant options and the content.</summary>
-    public static string KeyOf(IEnumerable<string> options, IEnumerable<string?> content)
+    public static string ComputeKey(IEnumerable<string> options, IEnumerable<string?> content)
     {
         var tool = new[]
         {
@@ -57,17 +59,17 @@ internal sealed class RepositoryContent
     }
 
     /// <summary>Computes the cache key for these files. It does not depend on the root's location or on timestamps.</summary>
-    public string KeyOf(IEnumerable<string> options) =>
-        KeyOf(
+    public string ComputeKey(IEnumerable<string> options) =>
+        ComputeKey(
             options,
             Files
-                .Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {HashOf(file)}")
-                .Concat(_passed)
+                .Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {ComputeFileHash(file)}")
+                .Concat(_skippedPaths)
                 .Prepend(Commit)
         );
 
     /// <summary>Returns the SHA-256 hash of a file, or an empty string if the file cannot be opened.</summary>
-    private static string HashOf(string file)
+    private static string ComputeFileHash(string file)
     {
         try
         {

@@ -9,9 +9,9 @@ namespace Spof.Tool.Fleets;
 internal sealed record ListedRepository(string Name, string Source, long Size)
 {
     /// <summary>True for a URL, and for <c>user@host:path</c>.</summary>
-    public bool IsRemote => IsAddress(Source);
+    public bool IsRemote => IsGitUrl(Source);
 
-    public static bool IsAddress(string source) =>
+    public static bool IsGitUrl(string source) =>
         source.Contains("://", StringComparison.Ordinal)
         || source.Split('/')[0].Split(':') is [var host, _, ..] && host.Contains('@');
 }
@@ -25,7 +25,7 @@ internal static class RepositoryList
     public static List<ListedRepository> Read(string path)
     {
         var lines = File.Exists(path)
-            ? File.ReadAllLines(NamedPath.Check(path))
+            ? File.ReadAllLines(CommandLinePath.Validate(path))
             : throw new UserError($"--repos: '{path}' does not exist.");
         var (all, names) = (new List<ListedRepository>(), new HashSet<string>(StringComparer.OrdinalIgnoreCase));
         foreach (var (number, line) in lines.Index().Where(l => l.Item.Trim() is not ("" or ['#', ..])))
@@ -39,10 +39,10 @@ internal static class RepositoryList
                 continue;
             }
 
-            var source = ListedRepository.IsAddress(cells[0])
+            var source = ListedRepository.IsGitUrl(cells[0])
                 ? cells[0]
                 : Path.TrimEndingDirectorySeparator(Path.GetFullPath(cells[0], Path.GetDirectoryName(Path.GetFullPath(path))!));
-            var name = cells is [_, { Length: > 0 } given, ..] ? given : NameOf(source);
+            var name = cells is [_, { Length: > 0 } given, ..] ? given : GetRepositoryName(source);
             var size = 1L;
             var hasInvalidSize =
                 cells is [_, _, { Length: > 0 } sizeText]
@@ -66,7 +66,7 @@ internal static class RepositoryList
                 );
             }
 
-            if (!FragmentHead.IsRepositoryName(name))
+            if (!FragmentHeader.IsValidRepositoryName(name))
             {
                 throw new SettingsException(
                     at,
@@ -86,7 +86,7 @@ internal static class RepositoryList
     }
 
     /// <summary>Returns the last segment of a path or Git URL, without a <c>.git</c> suffix.</summary>
-    public static string NameOf(string source) =>
+    public static string GetRepositoryName(string source) =>
         source.TrimEnd('/', '\\').Split('/', '\\', ':')[^1] is var last && last.EndsWith(".git", StringComparison.Ordinal)
             ? last[..^".git".Length]
             : last;

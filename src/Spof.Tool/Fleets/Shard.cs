@@ -7,13 +7,13 @@ namespace Spof.Tool.Fleets;
 /// <param name="Count">The total number of shards.</param>
 internal sealed record Shard(int Number, int Count)
 {
-    private const int Most = 100_000;
+    private const int MaxShardCount = 100_000;
 
     /// <summary>
     /// The environment variables of each job scheduler: the worker's index, the first index (a variable name or a literal
     /// number), and the number of workers.
     /// </summary>
-    private static readonly (string Index, string First, string? Count)[] Engines =
+    private static readonly (string Index, string First, string? Count)[] SchedulerVariables =
     [
         ("SLURM_ARRAY_TASK_ID", "SLURM_ARRAY_TASK_MIN", "SLURM_ARRAY_TASK_COUNT"),
         ("CI_NODE_INDEX", "1", "CI_NODE_TOTAL"),
@@ -25,38 +25,41 @@ internal sealed record Shard(int Number, int Count)
     /// <summary>Parses the value of <c>--shard</c>.</summary>
     /// <param name="text"><c>i/n</c> or <c>auto</c>; null for a single shard.</param>
     /// <param name="count">The number of shards, for a scheduler that does not provide it.</param>
-    /// <param name="variable">Returns the value of an environment variable.</param>
+    /// <param name="getVariable">Returns the value of an environment variable.</param>
     /// <exception cref="UserError">
     /// The value is invalid, or no scheduler is detected. Scanning the whole list instead would hide the misconfiguration.
     /// </exception>
-    public static Shard Parse(string? text, int? count, Func<string, string?> variable)
+    public static Shard Parse(string? text, int? count, Func<string, string?> getVariable)
     {
-        var engine = text == "auto" ? Array.Find(Engines, e => !string.IsNullOrEmpty(variable(e.Index))) : default;
-        var (number, of) = text switch
+        var scheduler =
+            text == "auto" ? Array.Find(SchedulerVariables, e => !string.IsNullOrEmpty(getVariable(e.Index))) : default;
+        var (number, total) = text switch
         {
             null => (1, 1),
-            "auto" when engine.Index is null => throw new UserError(
-                $"--shard auto: No scheduler was detected. None of these variables is set: {string.Join(", ", Engines.Select(e => e.Index))}."
+            "auto" when scheduler.Index is null => throw new UserError(
+                $"--shard auto: No scheduler was detected. None of these variables is set: {string.Join(", ", SchedulerVariables.Select(e => e.Index))}."
             ),
             "auto" => (
-                Whole(variable(engine.Index)) - (Whole(engine.First) ?? Whole(variable(engine.First))) + 1,
+                ParseNonNegativeInteger(getVariable(scheduler.Index))
+                    - (ParseNonNegativeInteger(scheduler.First) ?? ParseNonNegativeInteger(getVariable(scheduler.First)))
+                    + 1,
                 count
-                    ?? Whole(engine.Count is null ? null : variable(engine.Count))
+                    ?? ParseNonNegativeInteger(scheduler.Count is null ? null : getVariable(scheduler.Count))
                     ?? throw new UserError(
-                        $"--shard auto: The scheduler sets {engine.Index}, but not the number of shards. Add --shards."
+                        $"--shard auto: The scheduler sets {scheduler.Index}, but not the number of shards. Add --shards."
                     )
             ),
-            _ => text.Split('/') is [var i, var n] ? (Whole(i), Whole(n) ?? 0) : (null, 0),
+            _ => text.Split('/') is [var i, var n] ? (ParseNonNegativeInteger(i), ParseNonNegativeInteger(n) ?? 0) : (null, 0),
         };
-        if (number >= 1 && number <= of && of <= Most && (count ?? of) == of)
+        if (number >= 1 && number <= total && total <= MaxShardCount && (count ?? total) == total)
         {
-            return new(number.Value, of);
+            return new(number.Value, total);
         }
 
         throw new UserError(
             text == "auto"
-                ? $"--shard auto: {engine.Index} is out of range for {of} shards."
-                : $"--shard must be auto, or i/n with 1 <= i <= n <= {Most}, such as 2/8. Use --shards only with auto."
+                ? $"--shard auto: {scheduler.Index} is out of range for {total} shards."
+                : $"--shard must be auto, or i/n with 1 <= i <= n <= {MaxShardCount}, such as 2/8. Use --shards only with auto."
         );
     }
 
@@ -64,15 +67,15 @@ internal sealed record Shard(int Number, int Count)
     /// <remarks>
     /// Each repository is assigned to the least loaded shard. The order of the list does not affect the result.
     /// </remarks>
-    public IEnumerable<ListedRepository> PartOf(IEnumerable<ListedRepository> all)
+    public IEnumerable<ListedRepository> SelectRepositories(IEnumerable<ListedRepository> all)
     {
-        var emptiest = new PriorityQueue<int, (long Load, int Number)>(
+        var shardsByLoad = new PriorityQueue<int, (long Load, int Number)>(
             Enumerable.Range(1, Count).Select(number => (number, (0L, number)))
         );
         foreach (var repository in all.OrderByDescending(r => r.Size).ThenBy(r => r.Name, StringComparer.Ordinal))
         {
-            emptiest.TryDequeue(out var number, out var had);
-            emptiest.Enqueue(number, (had.Load + repository.Size, number));
+            shardsByLoad.TryDequeue(out var number, out var priority);
+            shardsByLoad.Enqueue(number, (priority.Load + repository.Size, number));
             if (number == Number)
             {
                 yield return repository;
@@ -80,6 +83,6 @@ internal sealed record Shard(int Number, int Count)
         }
     }
 
-    private static int? Whole(string? text) =>
+    private static int? ParseNonNegativeInteger(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

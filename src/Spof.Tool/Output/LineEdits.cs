@@ -4,20 +4,20 @@ namespace Spof.Tool.Output;
 internal static class LineEdits
 {
     public static string Append(string text, string lines) =>
-        text + ((text is "" or [.., '\n'] ? "" : "\n") + lines).ReplaceLineEndings(LineEndOf(text));
+        text + ((text is "" or [.., '\n'] ? "" : "\n") + lines).ReplaceLineEndings(DetectLineEnding(text));
 
     /// <summary>Inserts a line above the specified one-based line, with the same indentation.</summary>
     public static string Insert(string text, int line, string added)
     {
-        var mark = text.StartsWith('\uFEFF') ? "\uFEFF" : "";
-        var lines = text[mark.Length..].Split('\n');
-        return mark
+        var byteOrderMark = text.StartsWith('\uFEFF') ? "\uFEFF" : "";
+        var lines = text[byteOrderMark.Length..].Split('\n');
+        return byteOrderMark
             + string.Concat(lines.Take(line - 1).Select(l => l + "\n"))
             + string.Concat(lines.ElementAtOrDefault(line - 1)?.TakeWhile(c => c is ' ' or '\t') ?? "")
             + added
-            + LineEndOf(text)
+            + DetectLineEnding(text)
             + string.Join('\n', lines.Skip(line - 1));
     }
 
-    private static string LineEndOf(string text) => text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
+    private static string DetectLineEnding(string text) => text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
 }

@@ -13,9 +13,9 @@ internal static class OutputFile
     /// <exception cref="UserError">A symbolic link in the path points outside its repository.</exception>
     public static void Write(string path, Action<Stream> write)
     {
-        path = NamedPath.Check(path);
-        var target = RealPath.Resolve(path) ?? throw new IOException($"The links in '{path}' cannot be resolved.");
-        if (OpenDirectly(path) is { } direct)
+        path = CommandLinePath.Validate(path);
+        var target = SymbolicLinkResolver.Resolve(path) ?? throw new IOException($"The links in '{path}' cannot be resolved.");
+        if (TryOpenDeviceOrPipe(path) is { } direct)
         {
             using (direct)
             {
@@ -26,7 +26,7 @@ internal static class OutputFile
         }
 
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        using var file = new PendingFile(target);
+        using var file = new AtomicFileWriter(target);
         write(file.Stream);
         file.Stream.Flush(flushToDisk: true);
         file.Commit();
@@ -37,7 +37,7 @@ internal static class OutputFile
     /// Only a regular file supports setting its length. The test uses the opened stream, because an open pipe (/dev/stdout,
     /// process substitution) has no real path. The stream is left open, because a pipe may be opened only once.
     /// </remarks>
-    private static FileStream? OpenDirectly(string path)
+    private static FileStream? TryOpenDeviceOrPipe(string path)
     {
         FileStream stream;
         try

@@ -58,7 +58,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
         var target =
             equals > 0 && Enum.TryParse<OutputFormat>(text[..equals], ignoreCase: true, out var named)
                 ? new OutputTarget(named, text[(equals + 1)..])
-                : ByExtension(text);
+                : FromFileExtension(text);
         if (string.IsNullOrWhiteSpace(target.Path))
         {
             throw new UserError(
@@ -71,7 +71,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
             throw new UserError($"'{target.Path}' is a folder. Give a file name.");
         }
 
-        if (target.Path != Stdout && !HasPlace(target.Path))
+        if (target.Path != Stdout && !HasUsableParentFolder(target.Path))
         {
             throw new UserError(
                 $"The folder of '{target.Path}' does not exist. spof creates folders only below the current folder."
@@ -83,10 +83,10 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
 
     /// <summary>Determines whether the file's folder exists or may be created.</summary>
     /// <remarks>A missing folder below the current one is a usual place for artifacts. Elsewhere it is probably a typo.</remarks>
-    private static bool HasPlace(string path)
+    private static bool HasUsableParentFolder(string path)
     {
         var folder = System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(path))!;
-        return Directory.Exists(folder) || ScanRoot.IsBelow(Directory.GetCurrentDirectory(), folder);
+        return Directory.Exists(folder) || ScanRoot.IsSameOrUnder(Directory.GetCurrentDirectory(), folder);
     }
 
     /// <summary>Parses all outputs and adds the console report, which goes to stderr if another output uses stdout.</summary>
@@ -111,7 +111,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
         return targets;
     }
 
-    private static OutputTarget ByExtension(string text) =>
+    private static OutputTarget FromFileExtension(string text) =>
         System.IO.Path.GetExtension(text).ToLowerInvariant() switch
         {
             ".xml" when text.EndsWith(".opsa.xml", StringComparison.OrdinalIgnoreCase) => new OutputTarget(

@@ -17,18 +17,18 @@ internal sealed class ProgressLine(
 ) : IProgress<CodeProgress>, IDisposable
 {
     /// <summary>The number of columns that every terminal is assumed to have.</summary>
-    private const int Width = 80;
+    private const int MinTerminalWidth = 80;
 
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan PlainInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan InitialDelay = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan RedirectedOutputInterval = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
     private readonly bool _isTerminal = isTerminal
         ?? (!Console.IsErrorRedirected && stderr == Console.Error && Environment.GetEnvironmentVariable("TERM") != "dumb");
     private readonly TimeProvider _clock = clock ?? TimeProvider.System;
     private readonly long _start = (clock ?? TimeProvider.System).GetTimestamp();
-    private TimeSpan _lastPlain;
-    private bool _shown;
+    private TimeSpan _lastRedirectedWriteTime;
+    private bool _isLineVisible;
 
     private TimeSpan Elapsed => _clock.GetElapsedTime(_start);
 
@@ -44,21 +44,21 @@ internal sealed class ProgressLine(
                 return;
             }
 
-            if (!enabled || Elapsed < Quiet)
+            if (!enabled || Elapsed < InitialDelay)
             {
                 return;
             }
 
             if (_isTerminal)
             {
-                var text = TextOf(value);
-                stderr.Write($"\r\u001b[K{(text.Length < Width ? text : text[..(Width - 2)] + "…")}");
-                _shown = true;
+                var text = FormatProgress(value);
+                stderr.Write($"\r\u001b[K{(text.Length < MinTerminalWidth ? text : text[..(MinTerminalWidth - 2)] + "…")}");
+                _isLineVisible = true;
             }
-            else if (Elapsed - _lastPlain >= PlainInterval)
+            else if (Elapsed - _lastRedirectedWriteTime >= RedirectedOutputInterval)
             {
-                stderr.WriteLine(TextOf(value));
-                _lastPlain = Elapsed;
+                stderr.WriteLine(FormatProgress(value));
+                _lastRedirectedWriteTime = Elapsed;
             }
         }
     }
@@ -67,16 +67,16 @@ internal sealed class ProgressLine(
     {
         lock (_lock)
         {
-            if (_shown)
+            if (_isLineVisible)
             {
                 stderr.Write("\r\u001b[K");
-                _shown = false;
+                _isLineVisible = false;
             }
         }
     }
 
     public void Dispose() => Clear();
 
-    private static string TextOf(CodeProgress value) =>
+    private static string FormatProgress(CodeProgress value) =>
         $"Reading C#: {value.Done} of {value.Total} projects{(value.Slowest is { } slowest ? $", waiting for {SafeText.MakeSafe(slowest)}" : "")}";
 }

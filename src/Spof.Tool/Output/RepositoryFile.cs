@@ -12,7 +12,7 @@ internal static class RepositoryFile
 
     /// <summary>Returns the full path of a file that must be inside the root.</summary>
     /// <exception cref="UserError">The path, or a symbolic link in it, points outside the root.</exception>
-    public static string Inside(string root, string path) =>
+    public static string RequireInsideRoot(string root, string path) =>
         Path.GetFullPath(path) is var full && new ScanRoot(root).Contains(full)
             ? full
             : throw new UserError($"'{path}' is outside the repository root '{root}'.");
@@ -23,12 +23,12 @@ internal static class RepositoryFile
     {
         try
         {
-            if (!File.Exists(Inside(root, path)))
+            if (!File.Exists(RequireInsideRoot(root, path)))
             {
                 return "";
             }
 
-            RegularFile.Require(path);
+            RegularFile.ThrowIfNotRegularFile(path);
             return Utf8.GetString(File.ReadAllBytes(path));
         }
         catch (DecoderFallbackException)
@@ -40,9 +40,9 @@ internal static class RepositoryFile
     /// <summary>
     /// Replaces the file in one step and keeps its permissions. The caller holds the lock of <see cref="LockAsync"/>.
     /// </summary>
-    /// <inheritdoc cref="Inside" path="/exception"/>
+    /// <inheritdoc cref="RequireInsideRoot" path="/exception"/>
     public static void Write(string root, string path, string text) =>
-        OutputFile.Write(Inside(root, path), stream => stream.Write(Utf8.GetBytes(text)));
+        OutputFile.Write(RequireInsideRoot(root, path), stream => stream.Write(Utf8.GetBytes(text)));
 
     /// <summary>
     /// Waits until no other command changes the repository. A command takes the lock before it scans, because the scan
@@ -57,7 +57,7 @@ internal static class RepositoryFile
         );
 
     /// <summary>Returns the path relative to the current folder, or unchanged if it is outside that folder.</summary>
-    public static string Shown(string path) =>
+    public static string GetDisplayPath(string path) =>
         SafeText.MakeSafe(
             Path.GetRelativePath(Directory.GetCurrentDirectory(), path) is var relative
             && relative.StartsWith("..", StringComparison.Ordinal)

@@ -5,54 +5,58 @@ namespace Spof.Tool.Output;
 /// <summary>Detects the width and color support of the terminal.</summary>
 internal static class Terminal
 {
-    private const int NarrowestScreen = 60;
-    private const int WidestScreen = 160;
+    private const int MinScreenWidth = 60;
+    private const int MaxScreenWidth = 160;
 
     /// <summary>Returns the width and color support of an output.</summary>
     /// <param name="output">Standard output, standard error, or a writer that a test supplies.</param>
-    /// <param name="colour">"always", "never", or "auto" to decide from the terminal and the environment variables.</param>
-    public static Screen Behind(TextWriter output, string colour)
+    /// <param name="colorMode">"always", "never", or "auto" to decide from the terminal and the environment variables.</param>
+    public static TerminalStyle DetectScreen(TextWriter output, string colorMode)
     {
         var isTerminal =
             (ReferenceEquals(output, Console.Out) && !Console.IsOutputRedirected)
             || (ReferenceEquals(output, Console.Error) && !Console.IsErrorRedirected);
-        return new Screen(
-            isTerminal ? Width() : Screen.None.Width,
-            colour == "always" || (colour == "auto" && WantsColour(isTerminal))
+        return new TerminalStyle(
+            isTerminal ? GetConsoleWidth() : TerminalStyle.Plain.Width,
+            colorMode == "always" || (colorMode == "auto" && ShouldUseColor(isTerminal))
         );
     }
 
     // Per https://no-color.org and https://force-color.org, any non-empty value enables the variable.
-    private static bool WantsColour(bool isTerminal) =>
-        !IsSet("NO_COLOR")
-        && (IsSet("FORCE_COLOR") || (isTerminal && Environment.GetEnvironmentVariable("TERM") != "dumb" && UnderstandsCodes()));
+    private static bool ShouldUseColor(bool isTerminal) =>
+        !IsEnvironmentVariableSet("NO_COLOR")
+        && (
+            IsEnvironmentVariableSet("FORCE_COLOR")
+            || (isTerminal && Environment.GetEnvironmentVariable("TERM") != "dumb" && TryEnableAnsiEscapeCodes())
+        );
 
-    private static bool IsSet(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
+    private static bool IsEnvironmentVariableSet(string variable) =>
+        Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
 
-    private static int Width()
+    private static int GetConsoleWidth()
     {
         try
         {
             return Console.WindowWidth is > 0 and var width
-                ? Math.Clamp(width, NarrowestScreen, WidestScreen)
-                : Screen.None.Width;
+                ? Math.Clamp(width, MinScreenWidth, MaxScreenWidth)
+                : TerminalStyle.Plain.Width;
         }
         catch (IOException)
         {
-            return Screen.None.Width;
+            return TerminalStyle.Plain.Width;
         }
     }
 
     /// <summary>Enables ANSI escape codes, which a Windows console processes only on request.</summary>
-    private static bool UnderstandsCodes()
+    private static bool TryEnableAnsiEscapeCodes()
     {
         const int StandardOutput = -11;
-        const uint ProcessesCodes = 4;
+        const uint EnableVirtualTerminalProcessing = 4;
         return !OperatingSystem.IsWindows()
             || (
                 GetStdHandle(StandardOutput) is var console
                 && GetConsoleMode(console, out var mode)
-                && SetConsoleMode(console, mode | ProcessesCodes)
+                && SetConsoleMode(console, mode | EnableVirtualTerminalProcessing)
             );
     }
 

@@ -6,7 +6,7 @@ namespace Spof.Tool.Risks;
 /// <summary>Finds and reads <c>.spof/risks.yml</c>.</summary>
 internal static class RisksFile
 {
-    private static readonly string Name = Path.Combine(".spof", "risks.yml");
+    private static readonly string RelativePath = Path.Combine(".spof", "risks.yml");
 
     /// <summary>Loads the accepted risks. Returns none if the file does not exist.</summary>
     /// <param name="config">
@@ -22,17 +22,19 @@ internal static class RisksFile
     {
         var file = Locate(config, folder, root);
         return File.Exists(file)
-            ? RisksReader.Read(SettingsFile.Shown(file, folder), SettingsFile.Read(file, root), today)
+            ? RisksReader.Read(SettingsFile.GetDisplayPath(file, folder), SettingsFile.Read(file, root), today)
             : AcceptedRisks.None;
     }
 
     /// <summary>Loads the accepted risks of a multi-repository system from the folder of its <c>org.yml</c>.</summary>
     /// <remarks>Parent folders are not searched, because a parent may be a repository with its own accepted risks.</remarks>
-    /// <param name="org">The path of <c>org.yml</c>; null to use the current folder.</param>
+    /// <param name="organizationFile">The path of <c>org.yml</c>; null to use the current folder.</param>
     /// <param name="today">The date of the merge.</param>
-    public static AcceptedRisks LoadOfMerge(string? org, DateOnly today)
+    public static AcceptedRisks LoadForMergedSystem(string? organizationFile, DateOnly today)
     {
-        var folder = org is null ? Directory.GetCurrentDirectory() : Path.GetDirectoryName(Path.GetFullPath(org))!;
+        var folder = organizationFile is null
+            ? Directory.GetCurrentDirectory()
+            : Path.GetDirectoryName(Path.GetFullPath(organizationFile))!;
         return Load(null, folder, folder, today);
     }
 
@@ -40,6 +42,6 @@ internal static class RisksFile
     /// <inheritdoc cref="Load" path="/param"/>
     public static string Locate(string? config, string folder, string root) =>
         config is null
-            ? SettingsFile.Find([Name], folder, root) ?? Path.Combine(folder, Name)
-            : Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config))!, Name);
+            ? SettingsFile.FindInFolderOrParents([RelativePath], folder, root) ?? Path.Combine(folder, RelativePath)
+            : Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config))!, RelativePath);
 }

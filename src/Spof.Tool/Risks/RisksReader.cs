@@ -8,7 +8,7 @@ namespace Spof.Tool.Risks;
 /// <summary>Parses <c>.spof/risks.yml</c>. An invalid entry accepts nothing and produces a remark that names the field.</summary>
 internal static class RisksReader
 {
-    private const int LeastFingerprint = 8;
+    private const int MinFingerprintLength = 8;
 
     /// <param name="path">The path to show in messages.</param>
     /// <param name="text">The text of the file.</param>
@@ -17,46 +17,49 @@ internal static class RisksReader
     public static AcceptedRisks Read(string path, string text, DateOnly today)
     {
         var entries = ImmutableArray.CreateBuilder<RiskEntry>();
-        var remarks = ImmutableArray.CreateBuilder<Remark>();
-        foreach (var item in ItemsOf(ReadOne(path, text), "the file"))
+        var remarks = ImmutableArray.CreateBuilder<SettingRemark>();
+        foreach (var item in RequireList(ParseSingleDocument(path, text), "the file"))
         {
             try
             {
-                entries.Add(Entry(item, today));
+                entries.Add(ParseEntry(item, today));
             }
             catch (SettingsException problem)
             {
-                remarks.Add(AcceptedRisks.Void(problem));
+                remarks.Add(AcceptedRisks.CreateInvalidEntryRemark(problem));
             }
         }
 
         return new AcceptedRisks(entries.ToImmutable(), remarks.ToImmutable());
     }
 
-    private static RiskEntry Entry(YamlNode node, DateOnly today)
+    private static RiskEntry ParseEntry(YamlNode node, DateOnly today)
     {
-        CheckKeys(node, "an entry", "finding", "rule", "node", "entryPoints", "owner", "reason", "until", "ticket");
+        ValidateKeys(node, "an entry", "finding", "rule", "node", "entryPoints", "owner", "reason", "until", "ticket");
         var entry = new RiskEntry
         {
-            Finding = OptionalText(node, "finding"),
-            Rule = OptionalText(node, "rule"),
-            Node = OptionalText(node, "node"),
-            EntryPoints = Texts(node, "entryPoints"),
-            Owner = Required(node, "owner"),
-            Reason = Required(node, "reason"),
-            Until = RiskEntry.LastDay(Required(node, "until"), node["until"]!.At, today),
-            Ticket = OptionalText(node, "ticket"),
-            At = node.At,
+            FingerprintPrefix = GetOptionalString(node, "finding"),
+            Rule = GetOptionalString(node, "rule"),
+            Node = GetOptionalString(node, "node"),
+            EntryPoints = GetStrings(node, "entryPoints"),
+            Owner = GetRequiredString(node, "owner"),
+            Reason = GetRequiredString(node, "reason"),
+            ExpiryDate = RiskEntry.ParseExpiryDate(GetRequiredString(node, "until"), node["until"]!.At, today),
+            Ticket = GetOptionalString(node, "ticket"),
+            Location = node.At,
         };
-        if (entry.Finding is { } finding && (finding.Length < LeastFingerprint || !finding.All(char.IsAsciiHexDigit)))
+        if (
+            entry.FingerprintPrefix is { } finding
+            && (finding.Length < MinFingerprintLength || !finding.All(char.IsAsciiHexDigit))
+        )
         {
             throw new SettingsException(
                 node["finding"]!.At,
-                $"'finding' must be a fingerprint of {LeastFingerprint} or more hex digits"
+                $"'finding' must be a fingerprint of {MinFingerprintLength} or more hex digits"
             );
         }
 
-        if (entry.Finding is null && (entry.Rule is null || entry.Node is null))
+        if (entry.FingerprintPrefix is null && (entry.Rule is null || entry.Node is null))
         {
             throw new SettingsException(node.At, "an entry needs either 'finding', or 'rule' and 'node'");
         }
@@ -64,7 +67,7 @@ internal static class RisksReader
         return entry.Rule is { } rule && RuleBook.Find(rule) is null
             ? throw new SettingsException(
                 node["rule"]!.At,
-                $"'rule': there is no rule '{rule}'{Suggestion(rule, RuleBook.All.Select(p => p.Id))}"
+                $"'rule': there is no rule '{rule}'{FormatSpellingSuggestion(rule, RuleBook.All.Select(p => p.Id))}"
             )
             : entry;
     }

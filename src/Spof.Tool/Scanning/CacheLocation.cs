@@ -6,32 +6,36 @@ namespace Spof.Tool.Scanning;
 internal static class CacheLocation
 {
     /// <summary>The environment variable that overrides the cache folder. The value "off" disables the cache.</summary>
-    public const string Variable = "SPOF_CACHE";
+    public const string EnvironmentVariableName = "SPOF_CACHE";
 
     /// <summary>Returns the full path of the cache for a scan.</summary>
     /// <param name="root">The scanned root.</param>
     /// <returns>Null if the cache is off, or if it is inside the root, where a pull request could supply its entries.</returns>
-    public static string? Folder(string root)
+    public static string? GetCacheFolder(string root)
     {
-        if (FindFolder() is not { } folder || ScanRoot.IsBelow(root, folder) || RealPath.Resolve(folder) is not { } real)
+        if (
+            FindFolder() is not { } folder
+            || ScanRoot.IsSameOrUnder(root, folder)
+            || SymbolicLinkResolver.Resolve(folder) is not { } real
+        )
         {
             return null;
         }
 
-        return ScanRoot.IsBelow(RealPath.Resolve(root) ?? root, real) ? null : folder;
+        return ScanRoot.IsSameOrUnder(SymbolicLinkResolver.Resolve(root) ?? root, real) ? null : folder;
     }
 
     private static string? FindFolder()
     {
-        if (Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } named)
+        if (Environment.GetEnvironmentVariable(EnvironmentVariableName) is { Length: > 0 } named)
         {
             return named == "off" ? null : Path.GetFullPath(named);
         }
 
-        return UserCache() is { Length: > 0 } cache ? Path.Join(cache, "spof") : null;
+        return GetUserCacheFolder() is { Length: > 0 } cache ? Path.Join(cache, "spof") : null;
     }
 
-    private static string? UserCache()
+    private static string? GetUserCacheFolder()
     {
         if (OperatingSystem.IsWindows())
         {

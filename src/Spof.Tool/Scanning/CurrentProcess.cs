@@ -9,7 +9,7 @@ internal sealed class CurrentProcess : IMonitoredProcess
     /// The process to monitor, set by the tool's entry point. It stays null if commands run inside another program, such as a
     /// test runner, whose CPU time and memory are not those of a scan.
     /// </summary>
-    public static CurrentProcess? Monitored { get; set; }
+    public static CurrentProcess? MonitoredInstance { get; set; }
 
     /// <summary>Writes one line to standard error and ends the process. Handlers of process exit still run.</summary>
     public static void Exit(ExitCode code, string message)
@@ -19,7 +19,7 @@ internal sealed class CurrentProcess : IMonitoredProcess
         Environment.Exit((int)code);
     }
 
-    public ResourceUse Measure() => new(Environment.CpuUsage.TotalTime.TotalSeconds, Environment.WorkingSet);
+    public ResourceUsage Measure() => new(Environment.CpuUsage.TotalTime.TotalSeconds, Environment.WorkingSet);
 
     public void Terminate(string message) => Exit(ExitCode.Failure, message);
 }

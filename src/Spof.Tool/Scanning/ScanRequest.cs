@@ -34,19 +34,19 @@ internal sealed record ScanRequest
     public string? Target { get; init; }
 
     /// <summary>The maximum number of failures in a minimal cut set.</summary>
-    public int MaxOrder { get; init; } = AnalysisOptions.Default.MaxOrder;
+    public int MaxCutSetOrder { get; init; } = AnalysisOptions.Default.MaxOrder;
 
     /// <summary>The factor by which every declared or derived load is multiplied.</summary>
     public decimal LoadFactor { get; init; } = 1;
 
     /// <summary>Whether the projects are evaluated with the installed .NET SDK.</summary>
-    public bool IsExact { get; init; }
+    public bool ShouldEvaluateWithSdk { get; init; }
 
     /// <summary>Whether NuGet packages are restored before the scan.</summary>
-    public bool Restores { get; init; }
+    public bool ShouldRestorePackages { get; init; }
 
     /// <summary>Whether the call-graph analysis of routes, consumers and jobs is skipped.</summary>
-    public bool SkipsEntries { get; init; }
+    public bool ShouldSkipRouteAnalysis { get; init; }
 
     /// <summary>The folder that caches code analysis results between scans; null to disable the cache.</summary>
     public string? CacheFolder { get; init; }
@@ -56,13 +56,14 @@ internal sealed record ScanRequest
 
     /// <summary>The full path of the repository's baseline file, which may not exist yet.</summary>
     /// <exception cref="UserError">The path is outside the root.</exception>
-    public string BaselineFile => RepositoryFile.Inside(Root, Path.Combine(Folder, Settings.Baseline ?? EarlierState.UsualFile));
+    public string BaselineFile =>
+        RepositoryFile.RequireInsideRoot(Root, Path.Combine(Folder, Settings.BaselinePath ?? BaselineLoader.DefaultBaselineFile));
 
     /// <summary>The scanned folder relative to the root, with a trailing slash; empty for the root itself.</summary>
-    public string Prefix => Folder == Root ? "" : Path.GetRelativePath(Root, Folder).Replace('\\', '/') + "/";
+    public string FolderPathPrefix => Folder == Root ? "" : Path.GetRelativePath(Root, Folder).Replace('\\', '/') + "/";
 
     /// <summary>Creates the budget for one scan.</summary>
-    public ScanBudget CreateBudget() => new(LimitFactor, CurrentProcess.Monitored);
+    public ScanBudget CreateBudget() => new(LimitFactor, CurrentProcess.MonitoredInstance);
 
     /// <summary>Returns the text of a scanned file, or null if it does not exist or is outside the root.</summary>
     public string? ReadFile(string relativePath)

@@ -9,32 +9,32 @@ internal static class OrganizationReader
     /// <exception cref="SettingsException">The text is not valid YAML, or a key or value is invalid.</exception>
     public static OrganizationSettings Read(string path, string text)
     {
-        var root = ReadOne(path, text);
-        CheckKeys(root, "the file", "version", "system", "repositories", "joins");
-        return root?["version"] is { Integer: not 1 } version
+        var root = ParseSingleDocument(path, text);
+        ValidateKeys(root, "the file", "version", "system", "repositories", "joins");
+        return root?["version"] is { IntegerValue: not 1 } version
             ? throw new SettingsException(version.At, "this version of spof supports only 'version: 1'")
             : new()
             {
-                System = OptionalText(root, "system"),
-                Namespaces = [.. Items(root, "repositories").Select(Repository)],
-                Joins = [.. Items(root, "joins").Select(Join)],
+                SystemName = GetOptionalString(root, "system"),
+                Namespaces = [.. GetListItems(root, "repositories").Select(ParseNamespaceRule)],
+                Joins = [.. GetListItems(root, "joins").Select(ParseJoinRule)],
             };
     }
 
-    private static NamespaceRule Repository(YamlNode node)
+    private static NamespaceRule ParseNamespaceRule(YamlNode node)
     {
-        CheckKeys(node, "each of 'repositories'", "match", "namespace");
-        return new(Required(node, "match"), Required(node, "namespace").ToLowerInvariant(), node.At);
+        ValidateKeys(node, "each of 'repositories'", "match", "namespace");
+        return new(GetRequiredString(node, "match"), GetRequiredString(node, "namespace").ToLowerInvariant(), node.At);
     }
 
-    private static JoinRule Join(YamlNode node)
+    private static JoinRule ParseJoinRule(YamlNode node)
     {
-        CheckKeys(node, "each of 'joins'", "need", "in", "provider", "name");
+        ValidateKeys(node, "each of 'joins'", "need", "in", "provider", "name");
         return new(
-            Required(node, "need"),
-            OptionalText(node, "in"),
-            Required(node, "provider"),
-            OptionalText(node, "name"),
+            GetRequiredString(node, "need"),
+            GetOptionalString(node, "in"),
+            GetRequiredString(node, "provider"),
+            GetOptionalString(node, "name"),
             node.At
         );
     }

@@ -6,27 +6,27 @@ namespace Spof.Tool.Settings;
 /// <summary>Reads the prices of fixes from a YAML file. An omitted price keeps its relative default.</summary>
 internal static class PriceFile
 {
-    private const double Most = 1e9;
+    private const double MaxPrice = 1e9;
 
     /// <exception cref="SettingsException">The text is not valid YAML, or a key or value is invalid.</exception>
     public static PriceList Read(string path, string text)
     {
-        if (ReadOne(path, text) is not { } root)
+        if (ParseSingleDocument(path, text) is not { } root)
         {
             return PriceList.Default;
         }
 
-        CheckKeys(root, "the file", "unit", "instance", "store", "provider", "change", "nodes");
-        var known = PriceList.Default;
+        ValidateKeys(root, "the file", "unit", "instance", "store", "provider", "change", "nodes");
+        var defaults = PriceList.Default;
         return new PriceList
         {
-            Unit = Required(root, "unit"),
-            Instance = Number(root, "instance", 0, Most) ?? known.Instance,
-            Store = Number(root, "store", 0, Most) ?? known.Store,
-            Provider = Number(root, "provider", 0, Most) ?? known.Provider,
-            Change = Number(root, "change", 0, Most) ?? known.Change,
-            Nodes = Entries(root, "nodes")
-                .ToDictionary(e => e.Key, e => Number(root["nodes"], e.Key, 0, Most)!.Value, StringComparer.Ordinal),
+            Unit = GetRequiredString(root, "unit"),
+            InstancePrice = GetNumber(root, "instance", 0, MaxPrice) ?? defaults.InstancePrice,
+            StoreReplicaPrice = GetNumber(root, "store", 0, MaxPrice) ?? defaults.StoreReplicaPrice,
+            ProviderPrice = GetNumber(root, "provider", 0, MaxPrice) ?? defaults.ProviderPrice,
+            ChangePrice = GetNumber(root, "change", 0, MaxPrice) ?? defaults.ChangePrice,
+            InstancePricesByComponent = GetMappingEntries(root, "nodes")
+                .ToDictionary(e => e.Key, e => GetNumber(root["nodes"], e.Key, 0, MaxPrice)!.Value, StringComparer.Ordinal),
         };
     }
 }

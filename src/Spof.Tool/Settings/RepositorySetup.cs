@@ -37,10 +37,10 @@ internal sealed record SetupStep(SetupAction Action, string Name, string Reason)
 internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
 {
     private const string PackageId = "spofanalyzers.tool";
-    private const string AlreadyExists = "It already exists. Use --force to overwrite it.";
+    private const string AlreadyExistsMessage = "It already exists. Use --force to overwrite it.";
 
     /// <summary>The supported CI systems, each with the files that identify it, the template's path and the next step.</summary>
-    private static readonly (string Name, string[] Signs, string File, string Next)[] Pipelines =
+    private static readonly (string Name, string[] Signs, string File, string Next)[] CiSystems =
     [
         ("gitlab", [".gitlab-ci.yml"], ".gitlab/spof.yml", "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml."),
         (
@@ -54,7 +54,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
 
     /// <summary>Writes a first <c>spof.yml</c> with the entry points of the assessment as comments.</summary>
     public SetupStep WriteSettings(string file, Assessment assessment) =>
-        Create(file, SettingsTemplate.Text(assessment), "Mark your critical entry points here.");
+        CreateFile(file, SettingsTemplate.Generate(assessment), "Mark your critical entry points here.");
 
     /// <summary>Writes the current findings as a baseline, and names it in the configuration file.</summary>
     /// <param name="settings">Full path of the configuration file.</param>
@@ -67,23 +67,27 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             var action = File.Exists(request.BaselineFile) ? SetupAction.Kept : SetupAction.Skipped;
             return new(
                 action,
-                RepositoryFile.Shown(request.BaselineFile),
+                RepositoryFile.GetDisplayPath(request.BaselineFile),
                 "spof.yml already names it. 'spof baseline create' rewrites it."
             );
         }
 
-        var file = Path.Join(Path.GetDirectoryName(settings), EarlierState.UsualFile);
-        if (!assessment.OpenFindings.Any(f => f.Level >= FindingLevel.Warning))
+        var file = Path.Join(Path.GetDirectoryName(settings), BaselineLoader.DefaultBaselineFile);
+        if (!assessment.UnacceptedFindings.Any(f => f.Level >= FindingLevel.Warning))
         {
-            return new(SetupAction.Skipped, RepositoryFile.Shown(file), "There are no errors or warnings to record.");
+            return new(SetupAction.Skipped, RepositoryFile.GetDisplayPath(file), "There are no errors or warnings to record.");
         }
 
         // The baseline comes first, so spof.yml never names a file that could not be written.
-        BaselineCommand.Write(RepositoryFile.Inside(request.Root, file), BaselineBuilder.Build(assessment));
-        RepositoryFile.Write(request.Root, settings, SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings)));
+        BaselineCommand.Write(RepositoryFile.RequireInsideRoot(request.Root, file), BaselineBuilder.Build(assessment));
+        RepositoryFile.Write(
+            request.Root,
+            settings,
+            SettingsTemplate.AddBaselineSetting(RepositoryFile.Read(request.Root, settings))
+        );
         return new(
             SetupAction.Wrote,
-            RepositoryFile.Shown(file),
+            RepositoryFile.GetDisplayPath(file),
             "Set as gate.baseline in spof.yml. Only new findings fail a scan."
         );
     }
@@ -92,15 +96,16 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     public SetupStep AddToolManifest()
     {
         var usual = Path.Join(".config", "dotnet-tools.json");
-        var file = SettingsFile.Find(["dotnet-tools.json", usual], request.Root, request.Root) ?? Path.Join(request.Root, usual);
-        return Extend(file, PackageId, WithTool, "Run 'dotnet tool restore' to install this version.");
+        var file = SettingsFile.FindInFolderOrParents(["dotnet-tools.json", usual], request.Root, request.Root)
+            ?? Path.Join(request.Root, usual);
+        return AddToFileOnce(file, PackageId, AddToolToManifestJson, "Run 'dotnet tool restore' to install this version.");
     }
 
     /// <summary>Writes the pipeline for a CI system.</summary>
     /// <param name="ci">The value of <c>--ci</c>; null to detect the CI system.</param>
     public SetupStep WritePipeline(string? ci)
     {
-        var pipeline = Array.Find(Pipelines, p =>
+        var pipeline = Array.Find(CiSystems, p =>
             ci is null ? p.Signs.Any(sign => Path.Exists(Path.Join(request.Root, sign))) : p.Name == ci
         );
         if (pipeline.Name is null)
@@ -113,7 +118,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         var text = Templates
             .Read($"{pipeline.Name}/spof.yml")
             .Replace(": \".\"", $": \"{JsonEncodedText.Encode(scanned)}\"", StringComparison.Ordinal);
-        return Create(Path.Join(request.Root, pipeline.File), text, pipeline.Next);
+        return CreateFile(Path.Join(request.Root, pipeline.File), text, pipeline.Next);
     }
 
     /// <summary>Appends instructions for coding assistants to <c>AGENTS.md</c> if they are requested.</summary>
@@ -124,12 +129,12 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         {
             return new(
                 SetupAction.Skipped,
-                RepositoryFile.Shown(file),
+                RepositoryFile.GetDisplayPath(file),
                 "Use --agents to add instructions for coding assistants."
             );
         }
 
-        return Extend(
+        return AddToFileOnce(
             file,
             "dotnet spof",
             text => text + (text.Length > 0 ? "\n" : "") + Templates.Read("agents.md"),
@@ -137,31 +142,31 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         );
     }
 
-    private SetupStep Create(string file, string text, string next)
+    private SetupStep CreateFile(string file, string text, string nextStep)
     {
         if (File.Exists(file) && !overwrites)
         {
-            return new(SetupAction.Kept, RepositoryFile.Shown(file), AlreadyExists);
+            return new(SetupAction.Kept, RepositoryFile.GetDisplayPath(file), AlreadyExistsMessage);
         }
 
         RepositoryFile.Write(request.Root, file, text);
-        return new(SetupAction.Wrote, RepositoryFile.Shown(file), next);
+        return new(SetupAction.Wrote, RepositoryFile.GetDisplayPath(file), nextStep);
     }
 
-    /// <summary>Adds content to a file that others also edit, unless it already contains <paramref name="sign"/>.</summary>
-    private SetupStep Extend(string file, string sign, Func<string, string> add, string next)
+    /// <summary>Adds content to a file that others also edit, unless it already contains <paramref name="marker"/>.</summary>
+    private SetupStep AddToFileOnce(string file, string marker, Func<string, string> add, string nextStep)
     {
         var text = RepositoryFile.Read(request.Root, file);
-        if (text.Contains(sign, StringComparison.OrdinalIgnoreCase))
+        if (text.Contains(marker, StringComparison.OrdinalIgnoreCase))
         {
-            return new(SetupAction.Kept, RepositoryFile.Shown(file), "It already has an entry for spof.");
+            return new(SetupAction.Kept, RepositoryFile.GetDisplayPath(file), "It already has an entry for spof.");
         }
 
         RepositoryFile.Write(request.Root, file, add(text));
-        return new(SetupAction.Wrote, RepositoryFile.Shown(file), next);
+        return new(SetupAction.Wrote, RepositoryFile.GetDisplayPath(file), nextStep);
     }
 
-    private static string WithTool(string manifest)
+    private static string AddToolToManifestJson(string manifest)
     {
         try
         {

@@ -7,44 +7,44 @@ namespace Spof.Tool.Settings;
 /// <summary>Finds and reads <c>spof.yml</c> and the configuration files next to it.</summary>
 internal static class SettingsFile
 {
-    private static readonly string[] Names = ["spof.yml", "spof.yaml", Path.Combine(".config", "spof.yml")];
+    private static readonly string[] CandidateFileNames = ["spof.yml", "spof.yaml", Path.Combine(".config", "spof.yml")];
 
     /// <summary>Loads the settings, or returns the defaults if there is no configuration file.</summary>
-    /// <param name="named">The file that the user specified; null to search the folder and its parents up to the root.</param>
+    /// <param name="explicitPath">The file that the user specified; null to search the folder and its parents up to the root.</param>
     /// <param name="folder">The scanned folder.</param>
     /// <param name="root">The repository root.</param>
     /// <exception cref="UserError">The specified file is missing, or a symbolic link points outside the root.</exception>
     /// <exception cref="SettingsException">The file is invalid.</exception>
-    public static SpofSettings Load(string? named, string folder, string root)
+    public static SpofSettings Load(string? explicitPath, string folder, string root)
     {
-        if (Locate(named, folder, root) is not { } file)
+        if (Locate(explicitPath, folder, root) is not { } file)
         {
             return SpofSettings.Default;
         }
 
         var text = Read(file, root);
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes(text.ReplaceLineEndings("\n")));
-        return SettingsReader.Read(Shown(file, folder), text) with { Hash = Convert.ToHexStringLower(hash) };
+        return SettingsReader.Read(GetDisplayPath(file, folder), text) with { Hash = Convert.ToHexStringLower(hash) };
     }
 
     /// <summary>Returns the full path of the configuration file, or null if there is none.</summary>
     /// <inheritdoc cref="Load"/>
-    public static string? Locate(string? named, string folder, string root)
+    public static string? Locate(string? explicitPath, string folder, string root)
     {
-        if (named is null)
+        if (explicitPath is null)
         {
-            return Find(Names, folder, root);
+            return FindInFolderOrParents(CandidateFileNames, folder, root);
         }
 
-        return File.Exists(named)
-            ? Path.GetFullPath(named)
-            : throw new UserError($"The configuration file '{named}' does not exist.");
+        return File.Exists(explicitPath)
+            ? Path.GetFullPath(explicitPath)
+            : throw new UserError($"The configuration file '{explicitPath}' does not exist.");
     }
 
     /// <summary>
     /// Returns the first of these files in the folder or its nearest parent up to the root; null if none exists.
     /// </summary>
-    public static string? Find(IReadOnlyCollection<string> names, string folder, string root)
+    public static string? FindInFolderOrParents(IReadOnlyCollection<string> names, string folder, string root)
     {
         for (var at = folder; at is not null; at = at == root ? null : Path.GetDirectoryName(at))
         {
@@ -58,7 +58,7 @@ internal static class SettingsFile
     }
 
     /// <summary>Returns the path relative to the scanned folder, with forward slashes, for use in messages.</summary>
-    public static string Shown(string file, string folder) => Path.GetRelativePath(folder, file).Replace('\\', '/');
+    public static string GetDisplayPath(string file, string folder) => Path.GetRelativePath(folder, file).Replace('\\', '/');
 
     /// <summary>Returns the text of a file. A file below the root must be a regular file that does not link outside it.</summary>
     /// <exception cref="UserError">The file links outside the root, is not a regular file, or cannot be read.</exception>
@@ -76,20 +76,20 @@ internal static class SettingsFile
 
     private static string ReadText(string file, string root)
     {
-        if (ScanRoot.IsBelow(root, file))
+        if (ScanRoot.IsSameOrUnder(root, file))
         {
-            if (new ScanRoot(root).IsEscapedBy(file))
+            if (new ScanRoot(root).IsEscapingLink(file))
             {
                 throw new UserError(
                     $"'{file}' is a symbolic link to a file outside '{root}'. Move the file into the repository, or use --config."
                 );
             }
 
-            RegularFile.Require(file);
+            RegularFile.ThrowIfNotRegularFile(file);
         }
         else
         {
-            NamedPath.Check(file);
+            CommandLinePath.Validate(file);
         }
 
         return File.ReadAllText(file);

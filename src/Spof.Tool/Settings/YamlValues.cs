@@ -10,7 +10,7 @@ internal static class YamlValues
 {
     /// <summary>Parses the only document of a file. Returns null if the file is empty.</summary>
     /// <exception cref="SettingsException">The text is not valid YAML or has several documents.</exception>
-    public static YamlNode? ReadOne(string path, string text)
+    public static YamlNode? ParseSingleDocument(string path, string text)
     {
         var file = YamlReader.Read(path, text);
         if (file.Errors.Count > 0)
@@ -28,18 +28,18 @@ internal static class YamlValues
 
     /// <summary>Returns the mapping under a key after validating its keys, or null if the key is absent.</summary>
     /// <exception cref="SettingsException">The value is not a mapping or has an unknown key.</exception>
-    public static YamlNode? Mapping(YamlNode? parent, string key, params string[] known)
+    public static YamlNode? GetMapping(YamlNode? parent, string key, params string[] allowedKeys)
     {
-        CheckKeys(parent?[key], $"'{key}'", known);
+        ValidateKeys(parent?[key], $"'{key}'", allowedKeys);
         return parent?[key];
     }
 
     /// <summary>Validates that a node is a mapping with only allowed keys.</summary>
     /// <param name="node">The node to validate; null is valid.</param>
     /// <param name="name">The name of the node in error messages.</param>
-    /// <param name="known">The allowed keys.</param>
+    /// <param name="allowedKeys">The allowed keys.</param>
     /// <exception cref="SettingsException">The node is not a mapping or has an unknown key.</exception>
-    public static void CheckKeys(YamlNode? node, string name, params string[] known)
+    public static void ValidateKeys(YamlNode? node, string name, params string[] allowedKeys)
     {
         if (node is null or { IsNull: true })
         {
@@ -50,67 +50,71 @@ internal static class YamlValues
         {
             throw new SettingsException(
                 node.At,
-                $"{name} must be a mapping with the {(known.Length == 1 ? "key" : "keys")} {string.Join(", ", known)}"
+                $"{name} must be a mapping with the {(allowedKeys.Length == 1 ? "key" : "keys")} {string.Join(", ", allowedKeys)}"
             );
         }
 
         foreach (var entry in node.Entries)
         {
-            if (!known.Contains(entry.Key, StringComparer.Ordinal))
+            if (!allowedKeys.Contains(entry.Key, StringComparer.Ordinal))
             {
                 throw new SettingsException(
-                    entry.KeyAt,
-                    $"unknown key '{entry.Key}'{Suggestion(entry.Key, known) ?? $"; valid keys: {string.Join(", ", known)}"}"
+                    entry.KeyPosition,
+                    $"unknown key '{entry.Key}'{FormatSpellingSuggestion(entry.Key, allowedKeys) ?? $"; valid keys: {string.Join(", ", allowedKeys)}"}"
                 );
             }
         }
     }
 
     /// <summary>Returns the entries of a mapping whose keys are chosen by the user; empty if the key is absent.</summary>
-    public static IReadOnlyList<YamlEntry> Entries(YamlNode? parent, string key) =>
+    public static IReadOnlyList<YamlEntry> GetMappingEntries(YamlNode? parent, string key) =>
         parent?[key] is var node && node is null or { IsNull: true } or YamlMapping
             ? node?.Entries ?? []
-            : throw Wrong(node, key, "a mapping");
+            : throw CreateInvalidValueError(node, key, "a mapping");
 
     /// <summary>Returns a message suffix such as "; did you mean 'until'?", or null if no candidate is similar.</summary>
-    public static string? Suggestion(string text, IEnumerable<string> known)
+    public static string? FormatSpellingSuggestion(string text, IEnumerable<string> candidates)
     {
-        var near = known.MinBy(k => EditDistance.Between(k.ToLowerInvariant(), text.ToLowerInvariant()))!;
-        return EditDistance.Between(near.ToLowerInvariant(), text.ToLowerInvariant()) <= 3 ? $"; did you mean '{near}'?" : null;
+        var closest = candidates.MinBy(k => EditDistance.Compute(k.ToLowerInvariant(), text.ToLowerInvariant()))!;
+        return EditDistance.Compute(closest.ToLowerInvariant(), text.ToLowerInvariant()) <= 3
+            ? $"; did you mean '{closest}'?"
+            : null;
     }
 
-    public static IReadOnlyList<YamlNode> Items(YamlNode? parent, string key) => ItemsOf(parent?[key], $"'{key}'");
+    public static IReadOnlyList<YamlNode> GetListItems(YamlNode? parent, string key) => RequireList(parent?[key], $"'{key}'");
 
     /// <summary>Returns the items of a node that must be a list.</summary>
     /// <param name="node">The list; null counts as an empty list.</param>
     /// <param name="name">The name of the node in error messages.</param>
-    public static IReadOnlyList<YamlNode> ItemsOf(YamlNode? node, string name) =>
+    public static IReadOnlyList<YamlNode> RequireList(YamlNode? node, string name) =>
         node is null or { IsNull: true } or YamlSequence
             ? node?.Items ?? []
             : throw new SettingsException(node.At, $"{name} must be a list");
 
     /// <summary>Returns the strings under a key, whose value may be one string or a list of strings.</summary>
-    public static ImmutableArray<string> Texts(YamlNode? parent, string key)
+    public static ImmutableArray<string> GetStrings(YamlNode? parent, string key)
     {
         const string Expected = "a string or a list of strings";
         return parent?[key] switch
         {
             null or { IsNull: true } => [],
             { Text: { } one } => [one],
-            YamlSequence list => [.. list.Items.Select(i => i.Text ?? throw Wrong(i, key, Expected))],
-            var other => throw Wrong(other, key, Expected),
+            YamlSequence list => [.. list.Items.Select(i => i.Text ?? throw CreateInvalidValueError(i, key, Expected))],
+            var other => throw CreateInvalidValueError(other, key, Expected),
         };
     }
 
-    public static string? OptionalText(YamlNode? parent, string key) =>
-        parent?[key] is var node && node is null or YamlScalar ? node?.Text : throw Wrong(node, key, "a string");
+    public static string? GetOptionalString(YamlNode? parent, string key) =>
+        parent?[key] is var node && node is null or YamlScalar
+            ? node?.Text
+            : throw CreateInvalidValueError(node, key, "a string");
 
-    public static string Required(YamlNode node, string key) =>
-        OptionalText(node, key) is { Length: > 0 } text
+    public static string GetRequiredString(YamlNode node, string key) =>
+        GetOptionalString(node, key) is { Length: > 0 } text
             ? text
             : throw new SettingsException(node[key]?.At ?? node.At, $"'{key}' is missing");
 
-    public static double? Number(YamlNode? parent, string key, double min, double max)
+    public static double? GetNumber(YamlNode? parent, string key, double min, double max)
     {
         if (parent?[key] is not { } node)
         {
@@ -118,11 +122,13 @@ internal static class YamlValues
         }
 
         var isNumber = double.TryParse(node.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
-        return isNumber && value >= min && value <= max ? value : throw Wrong(node, key, $"a number from {min} to {max}");
+        return isNumber && value >= min && value <= max
+            ? value
+            : throw CreateInvalidValueError(node, key, $"a number from {min} to {max}");
     }
 
     /// <summary>Returns a duration such as 90s, 30m, 4h or 2d, or null if the key is absent.</summary>
-    public static TimeSpan? Duration(YamlNode? parent, string key)
+    public static TimeSpan? GetDuration(YamlNode? parent, string key)
     {
         if (parent?[key] is not { } node)
         {
@@ -146,25 +152,25 @@ internal static class YamlValues
             && double.TryParse(text[..^1], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
             && count is > 0 and < 10_000
             ? unit * count
-            : throw Wrong(node, key, "a duration such as 90s, 30m, 4h or 2d");
+            : throw CreateInvalidValueError(node, key, "a duration such as 90s, 30m, 4h or 2d");
     }
 
-    public static int? Integer(YamlNode? parent, string key, int min, int max)
+    public static int? GetInteger(YamlNode? parent, string key, int min, int max)
     {
         if (parent?[key] is not { } node)
         {
             return null;
         }
 
-        return node.Integer is { } value && value >= min && value <= max
+        return node.IntegerValue is { } value && value >= min && value <= max
             ? value
-            : throw Wrong(node, key, $"a whole number from {min} to {max}");
+            : throw CreateInvalidValueError(node, key, $"a whole number from {min} to {max}");
     }
 
-    public static bool? Boolean(YamlNode? parent, string key) =>
-        parent?[key] is not { } node ? null : node.Boolean ?? throw Wrong(node, key, "true or false");
+    public static bool? GetBoolean(YamlNode? parent, string key) =>
+        parent?[key] is not { } node ? null : node.BooleanValue ?? throw CreateInvalidValueError(node, key, "true or false");
 
-    public static T? OneOf<T>(YamlNode? parent, string key)
+    public static T? GetEnum<T>(YamlNode? parent, string key)
         where T : struct, Enum
     {
         if (parent?[key] is not { } node)
@@ -175,15 +181,16 @@ internal static class YamlValues
         // Enum.TryParse also accepts numbers, which are not valid here.
         return Enum.TryParse<T>(node.Text, ignoreCase: true, out var value) && !char.IsDigit(node.Text![0]) && node.Text[0] != '-'
             ? value
-            : throw Wrong(node, key, $"one of {string.Join(", ", Enum.GetNames<T>().Select(CamelCase))}");
+            : throw CreateInvalidValueError(node, key, $"one of {string.Join(", ", Enum.GetNames<T>().Select(ToCamelCase))}");
     }
 
     /// <summary>Creates the exception for a value that is not of the form that its key requires.</summary>
-    public static SettingsException Wrong(YamlNode node, string key, string expected) =>
+    public static SettingsException CreateInvalidValueError(YamlNode node, string key, string expected) =>
         new(node.At, $"'{key}' must be {expected}");
 
     /// <summary>Formats text as a single-line, single-quoted YAML scalar, which is always read back as a string.</summary>
-    public static string Quoted(string text) => $"'{SafeText.MakeSafe(text, 1000).Replace("'", "''", StringComparison.Ordinal)}'";
+    public static string QuoteYamlString(string text) =>
+        $"'{SafeText.MakeSafe(text, 1000).Replace("'", "''", StringComparison.Ordinal)}'";
 
-    private static string CamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];
+    private static string ToCamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];
 }

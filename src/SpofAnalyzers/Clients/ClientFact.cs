@@ -28,7 +28,7 @@ internal sealed record ClientFact
     /// <summary>
     /// Whether the registration or construction specifies the address. Otherwise only the calls may specify it.
     /// </summary>
-    public bool IsAddressed { get; init; }
+    public bool HasBaseAddress { get; init; }
 
     public required ResilienceFact Resilience { get; init; }
 
@@ -36,18 +36,18 @@ internal sealed record ClientFact
     public required Location Location { get; init; }
 
     /// <summary>The registration in another project; null where <see cref="Location"/> is the registration.</summary>
-    public Location? Registration { get; init; }
+    public Location? ExternalRegistration { get; init; }
 
     /// <summary>False for a client that is requested by name but not registered in this project.</summary>
     public bool IsRegistered { get; init; } = true;
 
     /// <summary>Whether the resilience settings of <c>ConfigureHttpClientDefaults</c> apply to this client.</summary>
-    public bool TakesDefaults { get; init; }
+    public bool IsUsingFactoryDefaults { get; init; }
 
-    public IReadOnlyList<CallSite> Calls { get; init; } = [];
+    public IReadOnlyList<ClientCallSite> Calls { get; init; } = [];
 
     /// <summary>The hedging routes, whose hosts replace the client's address; null if there are none.</summary>
-    public HedgingRoutes? Routes { get; init; }
+    public HedgingRoutes? HedgingRoutes { get; init; }
 
     /// <summary>
     /// The message handlers that the client's registrations add, outermost first. Default handlers run before them.
@@ -58,7 +58,7 @@ internal sealed record ClientFact
     public ClientDefaults Defaults { get; init; } = ClientDefaults.None;
 
     /// <summary>The assignments to the client's <c>Timeout</c> property.</summary>
-    public IReadOnlyList<SyntaxNode> TimeoutsSet { get; init; } = [];
+    public IReadOnlyList<SyntaxNode> TimeoutAssignments { get; init; } = [];
 
     /// <summary>True for a gRPC client or channel.</summary>
     public bool IsGrpc { get; init; }
@@ -75,7 +75,7 @@ internal sealed record ClientFact
     public bool IsMatchedByName { get; init; }
 
     /// <summary>False for clients that rules skip: vendor SDK clients, and name-matched clients whose setup is unknown.</summary>
-    public bool IsJudged => Kind != ClientKind.Library && !(IsMatchedByName && Resilience.IsPresentOrUnknown);
+    public bool IsAnalyzedByRules => Kind != ClientKind.Library && !(IsMatchedByName && Resilience.IsPresentOrUnknown);
 
     /// <summary>The simple names of the types through which a typed client is injected; empty for other clients.</summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
@@ -83,39 +83,40 @@ internal sealed record ClientFact
 
 /// <summary>Represents one call that sends a request through a client.</summary>
 /// <param name="Method">The name of the called method, such as <c>GetAsync</c>.</param>
-/// <param name="IsUnsafe">True for POST, PUT, PATCH, DELETE, or a request whose HTTP method is unknown.</param>
+/// <param name="IsUnsafeHttpMethod">True for POST, PUT, PATCH, DELETE, or a request whose HTTP method is unknown.</param>
 /// <param name="Outcome">The result when the call throws.</param>
-/// <param name="IsPiped">True if a resilience pipeline or policy executes the call, or an enclosing loop retries it.</param>
+/// <param name="IsInResiliencePipeline">True if a resilience pipeline or policy executes the call, or an enclosing loop retries it.</param>
 /// <param name="Address">The absolute address of the call; null if it is relative to the client's base address.</param>
 /// <param name="Location">The location of the call.</param>
-internal sealed record CallSite(
+internal sealed record ClientCallSite(
     string Method,
-    bool IsUnsafe,
+    bool IsUnsafeHttpMethod,
     CallOutcome Outcome,
-    bool IsPiped,
+    bool IsInResiliencePipeline,
     AddressFact? Address,
     Location Location
 )
 {
     /// <summary>Whether a pipeline that executes the call has or may have a timeout.</summary>
-    public bool IsLimited { get; init; }
+    public bool HasTimeout { get; init; }
 
     /// <summary>Whether the call is made only after another call has failed, so it is not a dependency of its own.</summary>
-    public bool IsAlternative { get; init; }
+    public bool IsFallback { get; init; }
 
     /// <summary>The calls for which this call is the fallback; empty if they are unknown.</summary>
-    public IReadOnlyList<Location> AlternativeOf { get; init; } = [];
+    public IReadOnlyList<Location> PrimaryCallLocations { get; init; } = [];
 
     /// <summary>
     /// The name of the containing class if the program never constructs, registers or mentions it; otherwise, null.
     /// </summary>
-    public string? UnusedType { get; init; }
+    public string? UnusedContainingTypeName { get; init; }
 
     /// <summary>The pipelines, policies and retry loops that enclose the call; null if there are none.</summary>
-    public ResilienceFact? Around { get; init; }
+    public ResilienceFact? OuterResilience { get; init; }
 
     /// <summary>Whether a failure of the call is known to propagate to the caller, and the containing class is in use.</summary>
-    public bool Fails => Outcome is CallOutcome.Propagates or CallOutcome.Rethrows && UnusedType is null;
+    public bool IsFailurePropagated =>
+        Outcome is CallOutcome.Propagates or CallOutcome.Rethrows && UnusedContainingTypeName is null;
 
     /// <summary>
     /// The phase of the call: startup in a hosted service's start methods, background in its others, else request.
@@ -123,17 +124,17 @@ internal sealed record CallSite(
     public UsePhase Phase { get; init; } = UsePhase.Request;
 
     /// <summary>Returns the call's own address, else the client's base address. Addresses of other calls are not used.</summary>
-    public AddressFact AddressWith(ClientFact client) =>
+    public AddressFact GetEffectiveAddress(ClientFact client) =>
         Address
         ?? (
-            client.IsAddressed
+            client.HasBaseAddress
                 ? client.Address
-                : AddressFact.Unknown("neither the call nor its client specifies an address", Location)
+                : AddressFact.CreateUnknown("neither the call nor its client specifies an address", Location)
         );
 
     /// <summary>The exception that the call throws when the server rejects the request.</summary>
-    public Failure Failure { get; init; } = Failure.Usual;
+    public CallFailureMode Failure { get; init; } = CallFailureMode.HttpClientErrors;
 
     /// <summary>The enclosing try statements that look like a fallback but do not catch the exception of this call.</summary>
-    public IReadOnlyList<TryUse> Passes { get; init; } = [];
+    public IReadOnlyList<EnclosingTryStatement> BypassedTryStatements { get; init; } = [];
 }

@@ -36,11 +36,11 @@ internal abstract record ClientOrigin
         {
             IObjectCreationOperation
             or IInvalidOperation { Syntax: BaseObjectCreationExpressionSyntax }
-                when context.Is(value.Type, HttpMethods.HttpClient) => new Creation(
+                when context.IsType(value.Type, HttpClientMethods.HttpClientTypeName) => new Creation(
                 value.Syntax.SyntaxTree,
                 value.Syntax.SpanStart
             ),
-            IInvocationOperation create when FactoryCalls.IsCreateClient(create, context) => OfFactory(
+            IInvocationOperation create when HttpClientFactoryCalls.IsCreateClient(create, context) => GetFactoryCallOrigin(
                 create,
                 context,
                 cancellationToken
@@ -52,28 +52,28 @@ internal abstract record ClientOrigin
             _ => null,
         };
 
-    private static ClientOrigin OfFactory(
+    private static ClientOrigin GetFactoryCallOrigin(
         IInvocationOperation create,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        create.Arguments.Argument("name") is { } name
-        && ClientNames.NameOfClient(name, context, cancellationToken) is { Length: > 0 } known
+        create.Arguments.FindArgument("name") is { } name
+        && ClientNames.GetNameOrSourceText(name, context, cancellationToken) is { Length: > 0 } known
             ? new Named(known)
             : new Creation(create.Syntax.SyntaxTree, create.Syntax.SpanStart);
 }
 
 /// <summary>Recognizes calls to <c>IHttpClientFactory</c>.</summary>
-internal static class FactoryCalls
+internal static class HttpClientFactoryCalls
 {
-    private const string Factory = "System.Net.Http.IHttpClientFactory";
-    private const string FactoryExtensions = "System.Net.Http.HttpClientFactoryExtensions";
+    private const string FactoryTypeName = "System.Net.Http.IHttpClientFactory";
+    private const string FactoryExtensionsTypeName = "System.Net.Http.HttpClientFactoryExtensions";
 
     public static bool IsCreateClient(IInvocationOperation call, FactContext context) =>
         call.TargetMethod.Name == "CreateClient"
         && (
-            context.IsOrInherits(call.TargetMethod.ContainingType, Factory)
-            || context.Is(call.TargetMethod.ContainingType, FactoryExtensions)
+            context.IsOrInherits(call.TargetMethod.ContainingType, FactoryTypeName)
+            || context.IsType(call.TargetMethod.ContainingType, FactoryExtensionsTypeName)
         );
 }
 
@@ -81,10 +81,10 @@ internal static class FactoryCalls
 internal static class ClientNames
 {
     /// <summary>Returns the constant value of a client name, else its source text, so that identical expressions match.</summary>
-    public static string NameOfClient(IOperation name, FactContext context, CancellationToken cancellationToken) =>
-        Constant(name, context, cancellationToken) ?? name.Core().Syntax.ToString();
+    public static string GetNameOrSourceText(IOperation name, FactContext context, CancellationToken cancellationToken) =>
+        GetConstantName(name, context, cancellationToken) ?? name.UnwrapConversionsAndAwaits().Syntax.ToString();
 
     /// <summary>Traces a client name through locals, fields and parameters to a constant; null if it is computed.</summary>
-    public static string? Constant(IOperation name, FactContext context, CancellationToken cancellationToken) =>
-        ValueFlow.GetText(name.Core(), context, cancellationToken);
+    public static string? GetConstantName(IOperation name, FactContext context, CancellationToken cancellationToken) =>
+        ValueFlow.GetText(name.UnwrapConversionsAndAwaits(), context, cancellationToken);
 }

@@ -23,13 +23,13 @@ internal sealed class ClientSet
 
     public IReadOnlyList<ClientFact> All { get; }
 
-    public IEnumerable<ClientFact> IntroducedAt(Location location) => _byLocation[location];
+    public IEnumerable<ClientFact> GetClientsCreatedAt(Location location) => _byLocation[location];
 
     /// <summary>Returns the clients to which a call adds a handler, except development-only clients.</summary>
-    public IEnumerable<ClientFact> HandledBy(IOperation call) => _byHandler[call.Syntax];
+    public IEnumerable<ClientFact> GetClientsWithHandler(IOperation call) => _byHandler[call.Syntax];
 
     /// <summary>Returns the settings of <c>ConfigureHttpClientDefaults</c>, even if the compilation has no clients.</summary>
-    public ClientDefaults Defaults(CancellationToken cancellationToken)
+    public ClientDefaults GetDefaults(CancellationToken cancellationToken)
     {
         lock (_gate)
         {

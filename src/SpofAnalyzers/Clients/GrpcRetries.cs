@@ -6,45 +6,49 @@ namespace SpofAnalyzers.Clients;
 internal static class GrpcRetries
 {
     /// <summary>The default of <c>GrpcChannelOptions.MaxRetryAttempts</c>, which caps the attempts of every policy.</summary>
-    private const int MostAttempts = 5;
+    private const int DefaultMaxRetryAttempts = 5;
 
     /// <param name="options">The options of the channel, or the delegate that sets them.</param>
     /// <param name="context">The analysis context.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
     public static ResilienceFact Read(IOperation options, FactContext context, CancellationToken cancellationToken)
     {
-        var sources = SourceBodies.BodiesInCompilation(context);
-        var body = sources.OfDelegate(options, cancellationToken)
-            ?? (options.Core() is ILocalReferenceOperation local ? sources.Initializer(local.Local, cancellationToken) : null)
+        var sources = SourceOperations.Get(context);
+        var body = sources.GetDelegateBody(options, cancellationToken)
+            ?? (
+                options.UnwrapConversionsAndAwaits() is ILocalReferenceOperation local
+                    ? sources.GetInitializer(local.Local, cancellationToken)
+                    : null
+            )
             ?? options;
         // A custom HttpClient has its own timeout and handlers.
-        var sum = body.AssignmentsTo("HttpClient").FirstOrDefault() is { } client
-            ? ResilienceCombination.Unreadable(client.Syntax.GetLocation())
-            : ResilienceFact.Nothing;
-        foreach (var configuration in body.AssignmentsTo("ServiceConfig"))
+        var resilience = body.FindPropertyAssignments("HttpClient").FirstOrDefault() is { } client
+            ? ResilienceCombination.CreateUnknown(client.Syntax.GetLocation())
+            : ResilienceFact.None;
+        foreach (var configuration in body.FindPropertyAssignments("ServiceConfig"))
         {
-            sum = sum.And(ReadServiceConfig(configuration, context, cancellationToken));
+            resilience = resilience.CombineNested(ReadServiceConfig(configuration, context, cancellationToken));
         }
 
-        return sum;
+        return resilience;
     }
 
-    private static ResilienceFact OfPolicy(IObjectCreationOperation policy)
+    private static ResilienceFact ReadPolicy(IObjectCreationOperation policy)
     {
-        var attempts = policy.AssignmentsTo("MaxAttempts").FirstOrDefault()?.Value.ConstantNumber();
-        int? retries = attempts is { } maxAttempts ? Math.Min(maxAttempts, MostAttempts) - 1 : null;
+        var attempts = policy.FindPropertyAssignments("MaxAttempts").FirstOrDefault()?.Value.GetConstantInt32();
+        int? retries = attempts is { } maxAttempts ? Math.Min(maxAttempts, DefaultMaxRetryAttempts) - 1 : null;
         var fact =
             policy.Type!.Name == "HedgingPolicy"
-                ? ResilienceCombination.Present with
+                ? ResilienceCombination.OtherStrategy with
                 {
                     HasHedging = true,
                 }
-                : ResilienceCombination.Present with
+                : ResilienceCombination.OtherStrategy with
                 {
                     HasRetry = true,
                     Retries = retries,
                 };
-        return fact.At(policy.Syntax.GetLocation());
+        return fact.WithLocation(policy.Syntax.GetLocation());
     }
 
     private static ResilienceFact ReadServiceConfig(
@@ -53,7 +57,7 @@ internal static class GrpcRetries
         CancellationToken cancellationToken
     )
     {
-        var parts = ValueFlow.SearchParts(assignment.Value, context, cancellationToken);
+        var parts = ValueFlow.SearchSubexpressions(assignment.Value, context, cancellationToken);
         if (
             parts
                 .GetNodes()
@@ -62,11 +66,11 @@ internal static class GrpcRetries
             { } policy
         )
         {
-            return OfPolicy(policy);
+            return ReadPolicy(policy);
         }
 
-        return assignment.Value.Core() is IObjectCreationOperation && !parts.IsCutShort
-            ? ResilienceFact.Nothing
-            : ResilienceCombination.Unreadable(assignment.Syntax.GetLocation());
+        return assignment.Value.UnwrapConversionsAndAwaits() is IObjectCreationOperation && !parts.IsCutShort
+            ? ResilienceFact.None
+            : ResilienceCombination.CreateUnknown(assignment.Syntax.GetLocation());
     }
 }

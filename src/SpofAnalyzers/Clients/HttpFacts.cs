@@ -7,28 +7,28 @@ internal static class HttpFacts
     /// <param name="trees">The files to search. The caller excludes generated files.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
     /// <returns>The clients and the requested client names. The clients are also cached for rules that run later.</returns>
-    public static (Extracted<ClientFact> Clients, ClientNamesAsked NamesAsked) Extract(
+    public static (FactExtractionResult<ClientFact> Clients, RequestedClientNames NamesAsked) Extract(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
         CancellationToken cancellationToken
     )
     {
-        var index = new ClientIndex(context, trees, cancellationToken);
-        var clients = index.Build(withLibraries: true);
-        var slot = context.GetOrCreate(_ => new Slot());
-        lock (slot)
+        var index = new ClientCollector(context, trees, cancellationToken);
+        var clients = index.CollectClients(includeVendorSdks: true);
+        var cache = context.GetOrCreate(_ => new ClientSetCache());
+        lock (cache)
         {
-            slot.Clients = SetOf(clients, context, trees);
+            cache.Clients = CreateClientSet(clients, context, trees);
         }
 
-        return (clients, index.NamesAsked);
+        return (clients, index.RequestedNames);
     }
 
     /// <summary>Returns the clients that a registration or construction creates.</summary>
     /// <remarks>
     /// All non-generated files are searched once per context, because any of them may have a call or a default.
     /// </remarks>
-    public static IEnumerable<ClientFact> IntroducedBy(
+    public static IEnumerable<ClientFact> GetClientsCreatedBy(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
@@ -36,41 +36,48 @@ internal static class HttpFacts
     {
         var location = operation switch
         {
-            IInvocationOperation call when ClientIndex.Introduces(call.TargetMethod.Name) => call.NameLocation(),
-            IObjectCreationOperation creation when context.Is(creation.Type, HttpMethods.HttpClient) =>
+            IInvocationOperation call when ClientCollector.IsRegistrationOrCreationMethod(call.TargetMethod.Name) =>
+                call.GetNameLocation(),
+            IObjectCreationOperation creation when context.IsType(creation.Type, HttpClientMethods.HttpClientTypeName) =>
                 creation.Syntax.GetLocation(),
             _ => null,
         };
-        return location is null ? [] : OfCompilation(context, cancellationToken).IntroducedAt(location);
+        return location is null ? [] : GetAllClients(context, cancellationToken).GetClientsCreatedAt(location);
     }
 
     /// <summary>Returns the clients in all non-generated files. The result is cached per context.</summary>
-    public static ClientSet OfCompilation(FactContext context, CancellationToken cancellationToken)
+    public static ClientSet GetAllClients(FactContext context, CancellationToken cancellationToken)
     {
-        var slot = context.GetOrCreate(_ => new Slot());
-        lock (slot)
+        var cache = context.GetOrCreate(_ => new ClientSetCache());
+        lock (cache)
         {
-            if (slot.Clients is null)
+            if (cache.Clients is null)
             {
-                SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees.Where(context.IsWritten)];
-                slot.Clients = SetOf(
-                    new ClientIndex(context, trees, cancellationToken).Build(withLibraries: false),
+                SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees.Where(context.IsNonGenerated)];
+                cache.Clients = CreateClientSet(
+                    new ClientCollector(context, trees, cancellationToken).CollectClients(includeVendorSdks: false),
                     context,
                     trees
                 );
             }
 
-            return slot.Clients;
+            return cache.Clients;
         }
     }
 
-    private static ClientSet SetOf(Extracted<ClientFact> clients, FactContext context, IReadOnlyList<SyntaxTree> trees) =>
-        new([.. clients.Facts.Where(c => c.IsJudged)], token => new ClientIndex(context, trees, token).ReadDefaults());
+    private static ClientSet CreateClientSet(
+        FactExtractionResult<ClientFact> clients,
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees
+    ) =>
+        new([.. clients.Facts.Where(c => c.IsAnalyzedByRules)], token =>
+            new ClientCollector(context, trees, token).ReadDefaults()
+        );
 
     /// <summary>
     /// Holds the cached clients. It is set under its lock, so a canceled search leaves it empty for the next one.
     /// </summary>
-    private sealed class Slot
+    private sealed class ClientSetCache
     {
         public ClientSet? Clients { get; set; }
     }

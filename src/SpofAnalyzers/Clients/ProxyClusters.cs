@@ -9,11 +9,11 @@ internal sealed record ProxyCluster(string Name, string Key, IReadOnlyList<Confi
 /// <summary>Reads YARP clusters from any section: <c>{section}:Clusters:{cluster}:Destinations:{name}:Address</c>.</summary>
 internal static class ProxyClusters
 {
-    public static bool IsDestination(string key) => ClusterOf(key) is not null;
+    public static bool IsDestinationKey(string key) => GetClusterKey(key) is not null;
 
-    public static IEnumerable<ProxyCluster> ClustersInFile(string path, FactContext context) =>
-        from setting in context.Configuration.ValuesOf(path)
-        let cluster = ClusterOf(setting.Key)
+    public static IEnumerable<ProxyCluster> ReadClusters(string path, FactContext context) =>
+        from setting in context.Configuration.GetValuesInFile(path)
+        let cluster = GetClusterKey(setting.Key)
         where cluster is not null
         group setting.Value by cluster into destinations
         select new ProxyCluster(
@@ -22,14 +22,18 @@ internal static class ProxyClusters
             [.. destinations]
         );
 
-    private static string? ClusterOf(string key)
+    private static string? GetClusterKey(string key)
     {
         var parts = key.Split(':');
         var at = parts.Length - 5;
-        return at >= 0 && Is(parts[at], "Clusters") && Is(parts[at + 2], "Destinations") && Is(parts[at + 4], "Address")
+        return
+            at >= 0
+            && EqualsIgnoreCase(parts[at], "Clusters")
+            && EqualsIgnoreCase(parts[at + 2], "Destinations")
+            && EqualsIgnoreCase(parts[at + 4], "Address")
             ? string.Join(":", parts, 0, at + 2)
             : null;
 
-        static bool Is(string part, string name) => part.Equals(name, StringComparison.OrdinalIgnoreCase);
+        static bool EqualsIgnoreCase(string part, string name) => part.Equals(name, StringComparison.OrdinalIgnoreCase);
     }
 }

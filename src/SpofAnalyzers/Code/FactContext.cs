@@ -13,13 +13,13 @@ internal sealed class FactContext
     private readonly ConcurrentDictionary<string, INamedTypeSymbol?> _types = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<Type, object> _caches = new();
     private readonly ConcurrentDictionary<SyntaxTree, SemanticModel> _models = new();
-    private readonly FactContext _whole;
+    private readonly FactContext _root;
     private readonly Lazy<HashSet<string>> _referencedAssemblies;
 
     /// <param name="compilation">The compilation to analyze.</param>
     /// <param name="configuration">The values of the project's configuration files.</param>
     /// <param name="options">The user's analyzer settings.</param>
-    /// <param name="users">For a library, the compilations that may run in its process; see <see cref="ProgramSources"/>.</param>
+    /// <param name="users">For a library, the compilations that may run in its process; see <see cref="RelatedCompilations"/>.</param>
     public FactContext(
         Compilation compilation,
         ConfigurationView configuration,
@@ -33,23 +33,23 @@ internal sealed class FactContext
         _referencedAssemblies = new(() =>
             new(compilation.ReferencedAssemblyNames.Select(a => a.Name), StringComparer.OrdinalIgnoreCase)
         );
-        Sources = new ProgramSources(compilation, users ?? []);
-        _whole = this;
+        Sources = new RelatedCompilations(compilation, users ?? []);
+        _root = this;
     }
 
-    private FactContext(FactContext whole, CallArguments arguments)
+    private FactContext(FactContext parent, ArgumentBindings arguments)
     {
-        (_types, _caches, _models, _whole) = (whole._types, whole._caches, whole._models, whole._whole);
-        (_referencedAssemblies, PackagesReferenced, MajorsAskedFor) = (
-            whole._referencedAssemblies,
-            whole.PackagesReferenced,
-            whole.MajorsAskedFor
+        (_types, _caches, _models, _root) = (parent._types, parent._caches, parent._models, parent._root);
+        (_referencedAssemblies, ReferencedPackageIds, RequestedMajorVersions) = (
+            parent._referencedAssemblies,
+            parent.ReferencedPackageIds,
+            parent.RequestedMajorVersions
         );
         (Compilation, Configuration, Options, Sources, Arguments) = (
-            whole.Compilation,
-            whole.Configuration,
-            whole.Options,
-            whole.Sources,
+            parent.Compilation,
+            parent.Configuration,
+            parent.Options,
+            parent.Sources,
             arguments
         );
     }
@@ -57,10 +57,10 @@ internal sealed class FactContext
     public Compilation Compilation { get; }
 
     /// <summary>The related compilations whose source code can be analyzed together with this one.</summary>
-    public ProgramSources Sources { get; }
+    public RelatedCompilations Sources { get; }
 
     /// <summary>The arguments bound to parameters on the analyzed call path; empty if no call path is being followed.</summary>
-    public CallArguments Arguments { get; } = CallArguments.None;
+    public ArgumentBindings Arguments { get; } = ArgumentBindings.None;
 
     /// <summary>
     /// The values of <c>appsettings*.json</c> and <c>*.settings*.json</c>; empty if no such files were provided.
@@ -73,17 +73,17 @@ internal sealed class FactContext
     /// The IDs of the referenced packages, including those that are not available. Null disables matching unbound calls by name,
     /// as when the analyzers run in the compiler.
     /// </summary>
-    public IReadOnlyCollection<string>? PackagesReferenced { get; init; }
+    public IReadOnlyCollection<string>? ReferencedPackageIds { get; init; }
 
     /// <summary>The major versions that the project requests for packages that were substituted by another version.</summary>
-    public IReadOnlyList<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
+    public IReadOnlyList<(string Id, int Major)> RequestedMajorVersions { get; init; } = [];
 
     /// <summary>The files of the compilation that are not generated. If null, the file name decides.</summary>
-    public ISet<SyntaxTree>? WrittenTrees { get; init; }
+    public ISet<SyntaxTree>? NonGeneratedTrees { get; init; }
 
     /// <summary>Returns false for a generated file, which contains no facts.</summary>
-    public bool IsWritten(SyntaxTree tree) =>
-        _whole.WrittenTrees is { } written && Compilation.ContainsSyntaxTree(tree)
+    public bool IsNonGenerated(SyntaxTree tree) =>
+        _root.NonGeneratedTrees is { } written && Compilation.ContainsSyntaxTree(tree)
             ? written.Contains(tree)
             : !Array.Exists(GeneratedSuffixes, suffix => tree.FilePath.EndsWith(suffix, StringComparison.OrdinalIgnoreCase));
 
@@ -91,8 +91,8 @@ internal sealed class FactContext
     /// <remarks>
     /// A requested version of its package or a related one (<c>Npgsql.DependencyInjection</c>) takes precedence.
     /// </remarks>
-    public int MajorOf(IAssemblySymbol library) =>
-        MajorsAskedFor
+    public int GetMajorVersion(IAssemblySymbol library) =>
+        RequestedMajorVersions
             .Where(p => (p.Id + ".").StartsWith(library.Name + ".", StringComparison.OrdinalIgnoreCase))
             .Select(p => p.Major)
             .DefaultIfEmpty(library.Identity.Version.Major)
@@ -102,7 +102,7 @@ internal sealed class FactContext
     public HashSet<string> ReferencedAssemblies => _referencedAssemblies.Value;
 
     /// <summary>Returns the type with a metadata name, or null if it is missing or ambiguous.</summary>
-    public INamedTypeSymbol? Type(string metadataName) =>
+    public INamedTypeSymbol? GetTypeByMetadataName(string metadataName) =>
         _types.TryGetValue(metadataName, out var known)
             ? known
             : _types.GetOrAdd(metadataName, Compilation.GetTypeByMetadataName(metadataName));
@@ -111,31 +111,33 @@ internal sealed class FactContext
     /// <remarks>
     /// The names are compared first, because a type lookup searches every referenced assembly in each compilation.
     /// </remarks>
-    public bool Is(ITypeSymbol? type, string metadataName) =>
+    public bool IsType(ITypeSymbol? type, string metadataName) =>
         type is not null
         && metadataName.EndsWith(type.MetadataName, StringComparison.Ordinal)
         && (
-            (Type(metadataName) is { } known && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, known))
-            || IsElsewhere(type, metadataName)
+            (
+                GetTypeByMetadataName(metadataName) is { } known
+                && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, known)
+            ) || IsSameTypeInOtherProject(type, metadataName)
         );
 
     /// <summary>Returns the cached instance of a type for this compilation, and creates it on first use.</summary>
     /// <remarks>Nothing is cached if the creation is canceled.</remarks>
     public T GetOrCreate<T>(Func<FactContext, T> create)
         where T : class =>
-        (T)(_caches.TryGetValue(typeof(T), out var known) ? known : _caches.GetOrAdd(typeof(T), create(_whole)));
+        (T)(_caches.TryGetValue(typeof(T), out var known) ? known : _caches.GetOrAdd(typeof(T), create(_root)));
 
     /// <summary>Returns the cached semantic model of a file in this compilation or a related one.</summary>
-    public SemanticModel Model(SyntaxTree tree) =>
-        _models.TryGetValue(tree, out var known) ? known : _models.GetOrAdd(tree, Sources.Model(tree));
+    public SemanticModel GetSemanticModel(SyntaxTree tree) =>
+        _models.TryGetValue(tree, out var known) ? known : _models.GetOrAdd(tree, Sources.GetSemanticModel(tree));
 
     /// <summary>Returns a context that shares these caches and binds parameters to the arguments of a call path.</summary>
-    public FactContext Through(CallArguments arguments) => new(this, arguments);
+    public FactContext WithArguments(ArgumentBindings arguments) => new(this, arguments);
 
     /// <summary>Compares a type by name only, because another project may reference a different version of its library.</summary>
-    internal bool IsElsewhere(ITypeSymbol type, string metadataName) =>
-        Sources.Others.Count > 0 && type is not INamedTypeSymbol { Arity: > 0 } && type.IsCalled(metadataName);
+    internal bool IsSameTypeInOtherProject(ITypeSymbol type, string metadataName) =>
+        Sources.OtherCompilations.Count > 0 && type is not INamedTypeSymbol { Arity: > 0 } && type.HasFullName(metadataName);
 
     /// <summary>The number of files whose semantic model was requested. Tests use it to check the cost of a search.</summary>
-    public int BoundFiles => _models.Count;
+    public int SemanticModelCount => _models.Count;
 }

@@ -31,7 +31,7 @@ internal sealed record FactOptions
 
     public static FactOptions Default { get; } = new();
 
-    public HostContext Hosts { get; init; } = HostContext.Empty;
+    public HostClassifierOptions Hosts { get; init; } = HostClassifierOptions.Empty;
 
     /// <summary>The built-in library models and those of the project's catalog files.</summary>
     public LibraryModels Models { get; init; } = LibraryModels.BuiltIn;
@@ -41,7 +41,7 @@ internal sealed record FactOptions
     /// <summary>
     /// Whether the project is a library that is analyzed as part of a server whose startup code is not available.
     /// </summary>
-    public bool IsLayer { get; init; }
+    public bool IsServerLibrary { get; init; }
 
     /// <summary>The names of additional methods that add resilience (<c>spof.resilience_methods</c>).</summary>
     public IReadOnlyCollection<string> ResilienceMethods { get; init; } = [];
@@ -56,19 +56,19 @@ internal sealed record FactOptions
     public IReadOnlyCollection<string> AllowedHosts { get; init; } = ["168.63.129.16", "169.254.169.254"];
 
     /// <summary>The connection names that are never analyzed (<c>spof.connection_names_ignored</c>).</summary>
-    public IReadOnlyCollection<string> ConnectionNamesIgnored { get; init; } = [];
+    public IReadOnlyCollection<string> IgnoredConnectionNames { get; init; } = [];
 
     /// <summary>The environments whose configuration files are ignored (<c>spof.ignored_environments</c>).</summary>
     public IReadOnlyCollection<string> IgnoredEnvironments { get; init; } = DevelopmentEnvironments;
 
     /// <summary>The lowest tier of in-memory state that SPOF4001 reports (<c>SPOF4001.min_tier</c>).</summary>
-    public StateTier StateMinTier { get; init; } = StateTier.B;
+    public StateTier MinReportedStateTier { get; init; } = StateTier.B;
 
     /// <summary>The types that SPOF4001 never reports.</summary>
-    public IReadOnlyCollection<string> StateTypesIgnored { get; init; } = [];
+    public IReadOnlyCollection<string> IgnoredStateTypes { get; init; } = [];
 
     /// <summary>The types that SPOF4001 always treats as critical state.</summary>
-    public IReadOnlyCollection<string> StateTypesCritical { get; init; } = [];
+    public IReadOnlyCollection<string> CriticalStateTypes { get; init; } = [];
 }
 
 /// <summary>Specifies how strong the evidence is that in-memory state must not be lost.</summary>

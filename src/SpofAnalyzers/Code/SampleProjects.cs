@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Code;
 /// <summary>Recognizes sample and demo projects, which are not deployed.</summary>
 internal static class SampleProjects
 {
-    private static readonly string[] Words =
+    private static readonly string[] SampleNameSuffixes =
     [
         "Sample",
         "Samples",
@@ -17,8 +17,8 @@ internal static class SampleProjects
     ];
 
     /// <summary>Returns true if the assembly name marks a sample, such as <c>Shop.Sample</c> or <c>EventDemo</c>.</summary>
-    public static bool Is(Compilation compilation) =>
+    public static bool IsSampleProject(Compilation compilation) =>
         (compilation.AssemblyName ?? "")
             .Split('.', '-', '_')
-            .Any(part => Array.Exists(Words, w => part.EndsWith(w, StringComparison.OrdinalIgnoreCase)));
+            .Any(part => Array.Exists(SampleNameSuffixes, w => part.EndsWith(w, StringComparison.OrdinalIgnoreCase)));
 }

@@ -5,17 +5,17 @@ namespace SpofAnalyzers.Connections;
 /// <param name="Location">The location of the constant.</param>
 internal sealed record CloudRegion(string Name, Location Location)
 {
-    private const string AmazonRegion = "Amazon.RegionEndpoint";
+    private const string AmazonRegionTypeName = "Amazon.RegionEndpoint";
 
     /// <summary>
     /// Traces a value to a constant region. Returns null if the region comes from configuration, the environment or a caller.
     /// </summary>
-    public static CloudRegion? Read(IOperation value, FactContext context, CancellationToken cancellationToken)
+    public static CloudRegion? Resolve(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
-        var origin = new FlowSearch<IOperation>([value.Core()], GetSource).GetEnds().FirstOrDefault();
+        var origin = new FlowSearch<IOperation>([value.UnwrapConversionsAndAwaits()], GetSource).GetLeaves().FirstOrDefault();
         if (
             origin is IFieldReferenceOperation { Field: { IsStatic: true } field }
-            && context.Is(field.ContainingType, AmazonRegion)
+            && context.IsType(field.ContainingType, AmazonRegionTypeName)
         )
         {
             return new(field.Name, origin.Syntax.GetLocation());
@@ -32,9 +32,9 @@ internal sealed record CloudRegion(string Name, Location Location)
             region switch
             {
                 { Type.SpecialType: SpecialType.System_String } => [],
-                IFieldReferenceOperation known when context.Is(known.Field.ContainingType, AmazonRegion) => [],
+                IFieldReferenceOperation known when context.IsType(known.Field.ContainingType, AmazonRegionTypeName) => [],
                 IInvocationOperation { TargetMethod: { Name: "GetBySystemName" } method, Arguments: [var name] }
-                    when context.Is(method.ContainingType, AmazonRegion) => [name.Value.Core()],
+                    when context.IsType(method.ContainingType, AmazonRegionTypeName) => [name.Value.UnwrapConversionsAndAwaits()],
                 _ => ValueFlow.GetOnlySource(region, context, cancellationToken) is { } source ? [source] : [],
             };
     }

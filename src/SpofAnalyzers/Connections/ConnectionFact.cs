@@ -20,7 +20,7 @@ internal sealed record ConnectionFact
     public required Location Location { get; init; }
 
     /// <summary>The location of the creating call if it is in another project; otherwise, null.</summary>
-    public Location? Registration { get; init; }
+    public Location? ExternalRegistrationLocation { get; init; }
 
     /// <summary>
     /// The phases that need the connection. Includes startup if the connection is opened while the host is built: in top-level
@@ -31,10 +31,10 @@ internal sealed record ConnectionFact
     /// <summary>
     /// True if an outage fails the calling code, false if every use has a handler with a fallback, and null if unknown.
     /// </summary>
-    public bool? FailsCaller { get; init; }
+    public bool? IsCallerFailedByOutage { get; init; }
 
     /// <summary>True if the connection is opened during startup and no handler catches its failure.</summary>
-    public bool FailsStart { get; init; }
+    public bool IsStartupFailedByOutage { get; init; }
 
     /// <summary>Indicates whether any code uses the client that is created or registered here.</summary>
     public ClientUse Use { get; init; }
@@ -46,7 +46,7 @@ internal sealed record ConnectionFact
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
 
     /// <summary>True if a gateway needs the connection only for its own endpoints, not for forwarded requests.</summary>
-    public bool IsOfOwnEndpoints { get; init; }
+    public bool IsUsedOnlyByGatewayEndpoints { get; init; }
 
     /// <summary>The name of the containing class if nothing constructs, registers or references it; otherwise, null.</summary>
     public string? UnusedType { get; init; }
@@ -55,14 +55,14 @@ internal sealed record ConnectionFact
     public IReadOnlyCollection<string> Options { get; init; } = [];
 
     /// <summary>The configuration sections that an Aspire integration reads, highest precedence first.</summary>
-    public IReadOnlyList<string> Sections { get; init; } = [];
+    public IReadOnlyList<string> ConfigurationSections { get; init; } = [];
 
     public ConnectionLimits Limits { get; init; } = ConnectionLimits.None;
 
     public bool IsDevelopmentOnly { get; init; }
 
     /// <summary>True if the connection is created only when none is configured: <c>if (!options.IsConfigured)</c>.</summary>
-    public bool IsDefault { get; init; }
+    public bool IsUsedOnlyWhenUnconfigured { get; init; }
 
     /// <summary>
     /// True if the call does not bind to a symbol and was recognized by its name, its arguments and the file's using directives.
@@ -77,8 +77,8 @@ internal enum ClientUse
     Used,
 
     /// <summary>This compilation does not use the client, but another one may.</summary>
-    NotHere,
+    UnusedInThisCompilation,
 
     /// <summary>This compilation does not use the client, and no other compilation can reference it.</summary>
-    Nowhere,
+    Unused,
 }

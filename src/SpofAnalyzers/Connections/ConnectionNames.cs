@@ -4,12 +4,12 @@ namespace SpofAnalyzers.Connections;
 internal static class ConnectionNames
 {
     /// <summary>Returns the <c>DbContext</c> type that the call configures, or null.</summary>
-    public static INamedTypeSymbol? ContextType(IOperation operation, FactContext context)
+    public static INamedTypeSymbol? FindDbContextType(IOperation operation, FactContext context)
     {
         if (
             operation is IInvocationOperation { TargetMethod.TypeArguments: [.., var argument] }
-            && context.Arguments.ArgumentOfTypeParameter(argument) is INamedTypeSymbol own
-            && IsContext(own)
+            && context.Arguments.SubstituteTypeParameter(argument) is INamedTypeSymbol own
+            && IsDbContext(own)
         )
         {
             return own;
@@ -20,22 +20,24 @@ internal static class ConnectionNames
             if (
                 at is IInvocationOperation { TargetMethod: { Name: var name, TypeArguments: [.., var outer] } }
                 && name.StartsWith("Add", StringComparison.Ordinal)
-                && context.Arguments.ArgumentOfTypeParameter(outer) is INamedTypeSymbol found
-                && IsContext(found)
+                && context.Arguments.SubstituteTypeParameter(outer) is INamedTypeSymbol found
+                && IsDbContext(found)
             )
             {
                 return found;
             }
         }
 
-        return operation.EnclosingSymbol()?.ContainingType is { } type && IsContext(type) ? type : WrittenAround(operation);
+        return operation.GetEnclosingSymbol()?.ContainingType is { } type && IsDbContext(type)
+            ? type
+            : FindDbContextTypeFromSyntax(operation);
     }
 
     /// <summary>
     /// Reads the <c>DbContext</c> type from the syntax of an enclosing call. <c>AddDbContext&lt;T></c> does not bind if any call
     /// in its lambda does not, for example because a package is missing.
     /// </summary>
-    private static INamedTypeSymbol? WrittenAround(IOperation operation) =>
+    private static INamedTypeSymbol? FindDbContextTypeFromSyntax(IOperation operation) =>
         operation
             .Syntax.Ancestors()
             .OfType<InvocationExpressionSyntax>()
@@ -45,28 +47,28 @@ internal static class ConnectionNames
                     ? operation.SemanticModel?.GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type as INamedTypeSymbol
                     : null
             )
-            .FirstOrDefault(written => written is not null && IsContext(written));
+            .FirstOrDefault(written => written is not null && IsDbContext(written));
 
-    public static string NameOfConnection(IOperation operation, Server server, AddressFact address)
+    public static string GetDisplayName(IOperation operation, Server server, AddressFact address)
     {
-        var type = operation.EnclosingSymbol()?.ContainingType;
-        var isPlumbing =
+        var type = operation.GetEnclosingSymbol()?.ContainingType;
+        var isSetupCode =
             type is null
             || type.IsStatic
             || type.Name is "Program" or "Startup" or "<Program>$"
             || type.Name.EndsWith("Extensions", StringComparison.Ordinal)
             || type.Name.EndsWith("Module", StringComparison.Ordinal);
-        if (!isPlumbing)
+        if (!isSetupCode)
         {
             return type!.Name;
         }
 
         // A key that merely may override a known host does not identify the connection.
-        var keyName = address.UnknownReason is null ? KeyName(address.Key) : null;
+        var keyName = address.UnknownReason is null ? GetNameFromKey(address.Key) : null;
         return keyName ?? server.Name;
     }
 
-    private static bool IsContext(INamedTypeSymbol type)
+    private static bool IsDbContext(INamedTypeSymbol type)
     {
         for (var at = type; at is not null; at = at.BaseType)
         {
@@ -80,7 +82,7 @@ internal static class ConnectionNames
     }
 
     /// <summary>Returns "Orders" for <c>ConnectionStrings:Orders</c> and "Redis" for <c>Redis:Endpoint</c>.</summary>
-    private static string? KeyName(string? key)
+    private static string? GetNameFromKey(string? key)
     {
         if (key is null)
         {

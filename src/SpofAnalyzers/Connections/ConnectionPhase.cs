@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Determines when a connection is needed: during startup, for requests or for background work.</summary>
 internal static class ConnectionPhase
 {
-    public static UsePhase PhaseOfConnection(
+    public static UsePhase GetUsePhase(
         IOperation operation,
         INamedTypeSymbol? contextType,
         IReadOnlyCollection<string> options,
@@ -11,15 +11,15 @@ internal static class ConnectionPhase
         CancellationToken cancellationToken
     )
     {
-        var phase = WhereMade(operation, contextType, options, context, cancellationToken);
+        var phase = GetPhaseFromCreationSite(operation, contextType, options, context, cancellationToken);
         return
             phase.HasFlag(UsePhase.Request)
-            && MentionPhase.PhaseFromMentions(operation, contextType, context, cancellationToken) is { } used
+            && TypeReferencePhase.InferPhase(operation, contextType, context, cancellationToken) is { } used
             ? (phase & ~UsePhase.Request) | used
             : phase;
     }
 
-    private static UsePhase WhereMade(
+    private static UsePhase GetPhaseFromCreationSite(
         IOperation operation,
         INamedTypeSymbol? contextType,
         IReadOnlyCollection<string> options,
@@ -29,12 +29,12 @@ internal static class ConnectionPhase
     {
         if (contextType is not null)
         {
-            return StartupUses.UsesInCompilation(context, cancellationToken).Migrates(contextType)
+            return StartupConnectionUses.GetOrCreate(context, cancellationToken).IsMigratedAtStartup(contextType)
                 ? UsePhase.Startup | UsePhase.Request
                 : UsePhase.Request;
         }
 
-        var opening = Opening(operation);
+        var opening = FindOpeningOperation(operation);
         if (opening is null)
         {
             // A client that connects on first use is needed in the phase of the code that owns it.
@@ -55,7 +55,7 @@ internal static class ConnectionPhase
         if (
             phase == UsePhase.Request
             && isMultiplexer
-            && StartupUses.UsesInCompilation(context, cancellationToken).ResolvesMultiplexer
+            && StartupConnectionUses.GetOrCreate(context, cancellationToken).IsMultiplexerResolved
         )
         {
             return UsePhase.Startup | UsePhase.Request;
@@ -66,7 +66,7 @@ internal static class ConnectionPhase
     }
 
     /// <summary>Returns the operation that opens the connection, or null if the library opens it lazily.</summary>
-    public static IOperation? Opening(IOperation operation) =>
+    public static IOperation? FindOpeningOperation(IOperation operation) =>
         operation switch
         {
             IInvocationOperation
@@ -75,8 +75,8 @@ internal static class ConnectionPhase
                     or { Name: "Connect" or "ConnectAsync", IsExtensionMethod: false }
             } => operation,
             _ when IsDatabaseConnection(operation) => operation,
-            IObjectCreationOperation { Type.Name: "ConnectionFactory" } creation => ObjectSettings
-                .SettingsOfObject(creation)
+            IObjectCreationOperation { Type.Name: "ConnectionFactory" } creation => ObjectPropertyValues
+                .FromExpression(creation)
                 .Calls.FirstOrDefault(c => c.TargetMethod.Name is "CreateConnection" or "CreateConnectionAsync"),
             _ => null,
         };

@@ -7,7 +7,7 @@ internal static class ConnectionValues
     /// Returns the known connection strings: the literal, the values of the key in the analyzed environments, or the default
     /// value if no file sets the key.
     /// </summary>
-    public static IEnumerable<(string Text, ConfigurationValue? Source)> KnownConnectionStrings(
+    public static IEnumerable<(string Text, ConfigurationValue? Source)> GetKnownConnectionStrings(
         AddressFact address,
         FactContext context
     ) =>
@@ -17,16 +17,17 @@ internal static class ConnectionValues
             { Source: AddressSource.ConfigurationKey, Key: { } key, Text: { } fallback, IsPartial: false }
                 when !context.Configuration.HasKey(other => ConfigurationKey.AreEqual(other, key)) => [(fallback, null)],
             { Source: AddressSource.ConfigurationKey, Key: { } key } => context
-                .Configuration.Lookup(key)
+                .Configuration.GetValues(key)
                 .Select(v => (v.Value, (ConfigurationValue?)v)),
             _ => [],
         };
 
     /// <summary>Returns true if the host name identifies a single machine and the options do not exempt it.</summary>
-    public static bool IsMachine(string host, FactContext context) => SingleHost.IsMachine(host, ExemptHosts(context));
+    public static bool IsSingleMachine(string host, FactContext context) =>
+        SingleHostChecks.IsSingleMachine(host, GetExemptHosts(context));
 
     /// <summary>Returns the hosts and suffixes that the options exempt from being treated as a single machine.</summary>
-    public static IReadOnlyList<string> ExemptHosts(FactContext context) =>
+    public static IReadOnlyList<string> GetExemptHosts(FactContext context) =>
         [
             .. context.Options.AllowedHosts,
             .. context.Options.Hosts.ManagedSuffixes,
@@ -41,18 +42,19 @@ internal static class ConnectionValues
             return false;
         }
 
-        var name = key.StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase)
-            ? key.Substring(ConfigurationKey.ConnectionStrings.Length)
+        var name = key.StartsWith(ConfigurationKey.ConnectionStringsPrefix, StringComparison.OrdinalIgnoreCase)
+            ? key.Substring(ConfigurationKey.ConnectionStringsPrefix.Length)
             : key;
-        return context.Options.ConnectionNamesIgnored.Any(i =>
+        return context.Options.IgnoredConnectionNames.Any(i =>
             ConfigurationKey.AreEqual(i, key) || ConfigurationKey.AreEqual(i, name)
         );
     }
 
     /// <summary>Returns the environment of the value, or else its file name, for use in a message.</summary>
-    public static string PlaceOf(ConfigurationValue value) =>
+    public static string DescribeSource(ConfigurationValue value) =>
         value.Environment ?? value.Path.Substring(value.Path.LastIndexOfAny(['/', '\\']) + 1);
 
     /// <summary>Returns true if the host is one cluster member: a machine, or a numbered container or pod.</summary>
-    public static bool IsMember(string host, FactContext context) => SingleHost.IsMember(host, ExemptHosts(context));
+    public static bool IsClusterMember(string host, FactContext context) =>
+        SingleHostChecks.IsSingleClusterMember(host, GetExemptHosts(context));
 }

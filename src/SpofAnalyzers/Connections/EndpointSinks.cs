@@ -5,13 +5,19 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Represents an address that is passed to an API that connects to it.</summary>
 /// <param name="Address">The address and its origin.</param>
 /// <param name="Server">The kind of server that the API connects to.</param>
-/// <param name="Owner">The name of the type that contains the operation.</param>
+/// <param name="ContainingTypeName">The name of the type that contains the operation.</param>
 /// <param name="Location">The location of the call, object creation or assignment.</param>
 /// <param name="IsDevelopmentOnly">True if the code is proven to run only in development.</param>
-internal sealed record EndpointSink(AddressFact Address, Server Server, string Owner, Location Location, bool IsDevelopmentOnly)
+internal sealed record EndpointSink(
+    AddressFact Address,
+    Server Server,
+    string ContainingTypeName,
+    Location Location,
+    bool IsDevelopmentOnly
+)
 {
     /// <summary>True if the address is set only when none is configured yet.</summary>
-    public bool IsDefault { get; init; }
+    public bool IsUsedOnlyWhenUnconfigured { get; init; }
 
     /// <summary>The library member that receives the address.</summary>
     public required ClientApi Api { get; init; }
@@ -21,29 +27,29 @@ internal sealed record EndpointSink(AddressFact Address, Server Server, string O
 internal static class EndpointSinks
 {
     /// <summary>Caches sinks, because several rules query the same operation and tracing its address is expensive.</summary>
-    private static readonly ConditionalWeakTable<IOperation, EndpointSink> Known = new();
+    private static readonly ConditionalWeakTable<IOperation, EndpointSink> SinkCache = new();
 
     /// <summary>Returns the sink for the operation, or null if the operation does not pass an address to a client.</summary>
-    public static EndpointSink? SinkOfOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public static EndpointSink? FindSink(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
         {
-            IInvocationOperation call => OfCall(
+            IInvocationOperation call => FindSinkInCall(
                 call,
                 call.TargetMethod,
-                context.Options.Models.MethodsNamed(call.TargetMethod.Name),
+                context.Options.Models.GetMethodModels(call.TargetMethod.Name),
                 call.Arguments,
                 context,
                 cancellationToken
             ),
-            IObjectCreationOperation { Constructor: { } constructor } creation => OfCall(
+            IObjectCreationOperation { Constructor: { } constructor } creation => FindSinkInCall(
                 creation,
                 constructor,
-                context.Options.Models.ConstructorsOf(constructor.ContainingType.Name),
+                context.Options.Models.GetConstructorModels(constructor.ContainingType.Name),
                 creation.Arguments,
                 context,
                 cancellationToken
             ),
-            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment => OfAssignment(
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment => FindSinkInAssignment(
                 assignment,
                 target.Property,
                 context,
@@ -59,19 +65,19 @@ internal static class EndpointSinks
         CancellationToken cancellationToken
     )
     {
-        var sources = SourceBodies.BodiesInCompilation(context);
+        var sources = SourceOperations.Get(context);
         var sinks = new List<EndpointSink>();
         foreach (var tree in trees)
         {
             foreach (
-                var node in Candidates(tree, context.Options.Models, cancellationToken)
+                var node in FindCandidates(tree, context.Options.Models, cancellationToken)
                     .OrderBy(n => n.SpanStart)
                     .ThenByDescending(n => n.Span.Length)
             )
             {
                 if (
-                    sources.At(node, cancellationToken) is { } operation
-                    && SinkOfOperation(operation, context, cancellationToken) is { } sink
+                    sources.GetOperation(node, cancellationToken) is { } operation
+                    && FindSink(operation, context, cancellationToken) is { } sink
                 )
                 {
                     sinks.Add(sink);
@@ -82,21 +88,21 @@ internal static class EndpointSinks
         return sinks;
     }
 
-    private static IEnumerable<ExpressionSyntax> Candidates(
+    private static IEnumerable<ExpressionSyntax> FindCandidates(
         SyntaxTree tree,
         LibraryModels models,
         CancellationToken cancellationToken
     )
     {
-        var names = TreeNames.NamesInFile(tree, cancellationToken);
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
         return models
-            .MethodNames.SelectMany(names.Calls)
-            .Concat<ExpressionSyntax>(models.TypeNames.SelectMany(names.Creations))
-            .Concat(names.Creations(""))
-            .Concat(models.PropertyNames.SelectMany(names.Assignments));
+            .MethodNames.SelectMany(names.GetCalls)
+            .Concat<ExpressionSyntax>(models.TypeNames.SelectMany(names.GetObjectCreations))
+            .Concat(names.GetObjectCreations(""))
+            .Concat(models.PropertyNames.SelectMany(names.GetAssignments));
     }
 
-    private static EndpointSink? OfCall(
+    private static EndpointSink? FindSinkInCall(
         IOperation operation,
         IMethodSymbol method,
         ClientApi[] apis,
@@ -107,9 +113,9 @@ internal static class EndpointSinks
     {
         foreach (var api in apis)
         {
-            if (Value(api, arguments) is { } value && api.Means(method))
+            if (FindAddressArgument(api, arguments) is { } value && api.Matches(method))
             {
-                return Sink(operation, value, api, context, cancellationToken);
+                return GetOrCreateSink(operation, value, api, context, cancellationToken);
             }
         }
 
@@ -120,11 +126,13 @@ internal static class EndpointSinks
     /// Returns the argument that holds the address, or null. Settings properties and connection string names are ignored because
     /// they do not specify a host.
     /// </summary>
-    private static IOperation? Value(ClientApi api, ImmutableArray<IArgumentOperation> arguments)
+    private static IOperation? FindAddressArgument(ClientApi api, ImmutableArray<IArgumentOperation> arguments)
     {
-        foreach (var carrier in api.IsNamed || api.Server == Server.FileShare ? [] : api.Address.Parameters)
+        foreach (
+            var parameterName in api.TakesConnectionOrServiceName || api.Server == Server.FileShare ? [] : api.Address.Parameters
+        )
         {
-            if (arguments.Argument(carrier) is { } value)
+            if (arguments.FindArgument(parameterName) is { } value)
             {
                 return value;
             }
@@ -133,25 +141,25 @@ internal static class EndpointSinks
         return null;
     }
 
-    private static EndpointSink? OfAssignment(
+    private static EndpointSink? FindSinkInAssignment(
         ISimpleAssignmentOperation assignment,
         IPropertySymbol property,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        foreach (var api in context.Options.Models.PropertiesNamed(property.Name))
+        foreach (var api in context.Options.Models.GetPropertyModels(property.Name))
         {
-            if (api.Means(property))
+            if (api.Matches(property))
             {
-                return Sink(assignment, assignment.Value, api, context, cancellationToken);
+                return GetOrCreateSink(assignment, assignment.Value, api, context, cancellationToken);
             }
         }
 
         return null;
     }
 
-    private static EndpointSink Sink(
+    private static EndpointSink GetOrCreateSink(
         IOperation operation,
         IOperation value,
         ClientApi api,
@@ -159,7 +167,7 @@ internal static class EndpointSinks
         CancellationToken cancellationToken
     )
     {
-        if (Known.TryGetValue(operation, out var known))
+        if (SinkCache.TryGetValue(operation, out var known))
         {
             return known;
         }
@@ -169,12 +177,12 @@ internal static class EndpointSinks
             api.Server,
             operation.GetContainingTypeName(),
             operation.Syntax.GetLocation(),
-            DevelopmentOnly.Covers(operation)
+            DevelopmentOnlyCode.IsDevelopmentOnly(operation)
         )
         {
-            IsDefault = UnsetOnly.Covers(operation),
+            IsUsedOnlyWhenUnconfigured = DefaultAddressGuards.RunsOnlyIfUnset(operation),
             Api = api,
         };
-        return Known.GetValue(operation, _ => sink);
+        return SinkCache.GetValue(operation, _ => sink);
     }
 }

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Finds StackExchange.Redis connections: multiplexers, distributed and output caches, SignalR backplanes.</summary>
 internal static class RedisConnections
 {
-    public static MadeConnection? Made(
+    public static ConnectionCreation? FindConnection(
         IInvocationOperation call,
         ClientApi api,
         FactContext context,
@@ -12,7 +12,7 @@ internal static class RedisConnections
     {
         if (api.Name == "ConnectGroupAsync")
         {
-            return new(api, OfGroup(call, context, cancellationToken), [ClientOptions.HostList], call);
+            return new(api, ResolveFromConnectionGroup(call, context, cancellationToken), [ClientOptions.HostList], call);
         }
 
         var options = new List<string>();
@@ -30,11 +30,11 @@ internal static class RedisConnections
             }
             else if (argument.Value.Type?.Name == "ConfigurationOptions")
             {
-                address ??= OfOptions(argument.Value, options, context, cancellationToken);
+                address ??= ResolveFromConfigurationOptions(argument.Value, options, context, cancellationToken);
             }
-            else if (ObjectSettings.Lambda(argument.Value) is { } lambda)
+            else if (ObjectPropertyValues.GetLambda(argument.Value) is { } lambda)
             {
-                address = OfLambda(lambda, options, context, cancellationToken) ?? address;
+                address = ResolveFromLambda(lambda, options, context, cancellationToken) ?? address;
             }
         }
 
@@ -45,7 +45,7 @@ internal static class RedisConnections
     /// Resolves <c>o => o.Configuration = text</c> and <c>o => o.ConfigurationOptions = options</c>. Returns null if the lambda
     /// only extends settings made elsewhere, or uses a multiplexer that counts as a separate connection.
     /// </summary>
-    private static AddressFact? OfLambda(
+    private static AddressFact? ResolveFromLambda(
         IAnonymousFunctionOperation lambda,
         List<string> options,
         FactContext context,
@@ -53,30 +53,34 @@ internal static class RedisConnections
     )
     {
         var type = lambda.Symbol.Parameters.LastOrDefault()?.Type.Name ?? "";
-        var settings = ObjectSettings.OfLambda(lambda, type);
-        AddOptions(settings, options);
+        var settings = ObjectPropertyValues.FromLambdaParameter(lambda, type);
+        AddFailoverOptions(settings, options);
         if (settings["ConfigurationOptions"] is { } configured)
         {
-            return OfOptions(configured, options, context, cancellationToken);
+            return ResolveFromConfigurationOptions(configured, options, context, cancellationToken);
         }
 
         if (settings["Configuration"] is { } text)
         {
             return text.Type?.Name == "ConfigurationOptions"
-                ? OfOptions(text, options, context, cancellationToken)
+                ? ResolveFromConfigurationOptions(text, options, context, cancellationToken)
                 : ValueFlow.ResolveAddress(text, context, cancellationToken);
         }
 
-        return EndPoints(settings, options, context, cancellationToken);
+        return ResolveFromEndPoints(settings, options, context, cancellationToken);
     }
 
     /// <summary>
     /// Resolves the addresses of a connection group. Tested with StackExchange.Redis 3.4.35: a group fails over to its next
     /// member after a few seconds, and that member has the data only if Redis replicates it.
     /// </summary>
-    private static AddressFact OfGroup(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static AddressFact ResolveFromConnectionGroup(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var members = call.Root()
+        var members = call.GetRootOperation()
             .Descendants()
             .OfType<IObjectCreationOperation>()
             .Where(c => c.Type?.Name == "ConnectionGroupMember")
@@ -87,19 +91,19 @@ internal static class RedisConnections
             {
                 Text = string.Join(",", members.Select(m => m.Text)),
             }
-            : AddressFact.Unknown("each member of the group has its own address", call.Syntax.GetLocation());
+            : AddressFact.CreateUnknown("each member of the group has its own address", call.Syntax.GetLocation());
     }
 
     /// <summary>Resolves a <c>ConfigurationOptions</c> that is parsed from a string or has endpoints added to it.</summary>
-    private static AddressFact OfOptions(
+    private static AddressFact ResolveFromConfigurationOptions(
         IOperation value,
         List<string> options,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var settings = ObjectSettings.SettingsOfObject(value);
-        AddOptions(settings, options);
+        var settings = ObjectPropertyValues.FromExpression(value);
+        AddFailoverOptions(settings, options);
         if (
             settings.Origin is IInvocationOperation
             {
@@ -111,12 +115,12 @@ internal static class RedisConnections
             return ValueFlow.ResolveAddress(text.Value, context, cancellationToken);
         }
 
-        return EndPoints(settings, options, context, cancellationToken)
-            ?? AddressFact.Unknown("the endpoints are set elsewhere", value.Syntax.GetLocation());
+        return ResolveFromEndPoints(settings, options, context, cancellationToken)
+            ?? AddressFact.CreateUnknown("the endpoints are set elsewhere", value.Syntax.GetLocation());
     }
 
-    private static AddressFact? EndPoints(
-        ObjectSettings settings,
+    private static AddressFact? ResolveFromEndPoints(
+        ObjectPropertyValues settings,
         List<string> options,
         FactContext context,
         CancellationToken cancellationToken
@@ -143,17 +147,17 @@ internal static class RedisConnections
         return facts.All(f => f is { Source: AddressSource.Literal, Text: not null })
             ? facts[0] with
             {
-                Text = string.Join(",", facts.Select((f, i) => f.Text + Port(adds[i]))),
+                Text = string.Join(",", facts.Select((f, i) => f.Text + FormatPortSuffix(adds[i]))),
             }
             : facts.FirstOrDefault(f => f.Key is not null) ?? facts[0];
     }
 
-    private static string Port(IInvocationOperation add) =>
+    private static string FormatPortSuffix(IInvocationOperation add) =>
         add.Arguments.Length > 1 && add.Arguments[1].Value.ConstantValue is { HasValue: true, Value: int port } ? ":" + port : "";
 
-    private static void AddOptions(ObjectSettings settings, List<string> options)
+    private static void AddFailoverOptions(ObjectPropertyValues settings, List<string> options)
     {
-        if (settings["AbortOnConnectFail"] is { } abort && !settings.IsConstant("AbortOnConnectFail", true))
+        if (settings["AbortOnConnectFail"] is { } abort && !settings.HasConstantValue("AbortOnConnectFail", true))
         {
             options.Add(abort.ConstantValue.HasValue ? ClientOptions.ConnectsLater : ClientOptions.MayConnectLater);
         }

@@ -6,40 +6,42 @@ namespace SpofAnalyzers.EntryPoints;
 /// <summary>Converts client and connection facts to call-graph dependencies.</summary>
 internal static class DeclaredDependencies
 {
-    private const string ContextOptions = "DbContextOptionsBuilder";
+    private const string DbContextOptionsBuilderName = "DbContextOptionsBuilder";
 
     /// <summary>Creates the dependency for an HTTP or gRPC client and its calls to one address.</summary>
-    public static RemoteDependency FromClient(string id, ClientFact client, IReadOnlyList<CallSite> calls)
+    public static RemoteDependency FromClient(string id, ClientFact client, IReadOnlyList<ClientCallSite> calls)
     {
         var server = client.IsGrpc ? Server.Grpc : Server.Http;
-        return new(id, server, client.Registration ?? client.Location)
+        return new(id, server, client.ExternalRegistration ?? client.Location)
         {
             TypeNames = client.TypeNames,
             Calls = [.. calls.Select(call => call.Location)],
             HasLibraryTypes = client.Kind == ClientKind.Library,
-            Exceptions = calls.Any(call => call.Failure == Resilience.Failure.Wrapped) ? ["Refit.ApiRequestException"] : [],
+            ExceptionTypeNames = calls.Any(call => call.Failure == Resilience.CallFailureMode.RefitWrapped)
+                ? ["Refit.ApiRequestException"]
+                : [],
         };
     }
 
     /// <summary>Creates the dependency for a connection to a database, cache or broker.</summary>
     public static RemoteDependency FromConnection(string id, ConnectionFact connection)
     {
-        var place = connection.Registration ?? connection.Location;
-        var token = place.SourceTree?.GetRoot().FindToken(place.SourceSpan.Start) ?? default;
+        var location = connection.ExternalRegistrationLocation ?? connection.Location;
+        var token = location.SourceTree?.GetRoot().FindToken(location.SourceSpan.Start) ?? default;
         var member = token.IsKind(SyntaxKind.NewKeyword) ? token.GetNextToken().ValueText : token.ValueText;
         var isContext =
             member.EndsWith("DbContext", StringComparison.Ordinal)
             || connection
-                .Models.MethodsNamed(member)
-                .Any(api => api.Server == connection.Server && api.Receivers.Contains(ContextOptions));
-        return new(id, connection.Server, place)
+                .Models.GetMethodModels(member)
+                .Any(api => api.Server == connection.Server && api.ReceiverTypeNames.Contains(DbContextOptionsBuilderName));
+        return new(id, connection.Server, location)
         {
-            TypeNames = isContext ? [connection.Name] : connection.Models.AskedThrough(connection.Server, member),
+            TypeNames = isContext ? [connection.Name] : connection.Models.GetClientTypeNames(connection.Server, member),
             Library = connection.Library,
-            IsContext = isContext,
+            IsDbContext = isContext,
             HasLibraryTypes = !isContext,
-            ConnectsLater = connection.Options.Contains(ClientOptions.ConnectsLater),
-            IsOfIntegration = connection.Options.Contains(ClientOptions.Aspire),
+            IsConnectedLazily = connection.Options.Contains(ClientOptions.ConnectsLater),
+            IsAspireIntegration = connection.Options.Contains(ClientOptions.Aspire),
         };
     }
 }

@@ -5,44 +5,49 @@ internal static class ProgramAnalysis
 {
     /// <summary>Evaluates the startup code, then each entry point, then the failure of each remote call.</summary>
     /// <param name="graph">An empty call graph of the program.</param>
-    /// <param name="complete">Adjusts the entry points before their dependencies are determined; null to keep them.</param>
-    public static IReadOnlyList<EntryResult> Run(CallGraph graph, Func<IReadOnlyList<Entry>, IEnumerable<Entry>>? complete = null)
+    /// <param name="adjustEntries">Adjusts the entry points before their dependencies are determined; null to keep them.</param>
+    public static IReadOnlyList<EntryPointAnalysisResult> Run(
+        CallGraph graph,
+        Func<IReadOnlyList<ProgramEntryPoint>, IEnumerable<ProgramEntryPoint>>? adjustEntries = null
+    )
     {
-        var views = new RazorViews(graph);
+        var views = new RazorViewRenderer(graph);
         graph.Intrinsics.Add(views);
-        graph.Log.ObservedNames.UnionWith(QueuedJobs.MethodNames.Concat(MessageUses.GetMethodNames(graph.Dependencies.Models)));
-        var startup = Startup.Evaluate(graph);
+        graph.Log.ObservedNames.UnionWith(
+            QueuedJobEntryPoints.EnqueueMethodNames.Concat(MessageFactFinder.GetMethodNames(graph.Dependencies.Models))
+        );
+        var startup = StartupEvaluator.Evaluate(graph);
         var web = new WebApplicationModel(graph);
-        List<Entry> entries =
+        List<ProgramEntryPoint> entries =
         [
-            .. HostedServices.Find(graph, startup),
-            .. MinimalApis.Find(web),
-            .. new Controllers(web).Find(),
-            .. RazorPages.Find(web, views),
-            .. BlazorPages.Find(web, views),
-            .. FastEndpoints.Find(web),
-            .. RemoteMethods.Find(web),
-            .. HealthEndpoints.Find(web),
-            .. Consumers.Find(graph),
-            .. AzureFunctions.Find(graph),
+            .. HostedServiceEntryPoints.Find(graph, startup),
+            .. MinimalApiEntryPoints.Find(web),
+            .. new ControllerEntryPoints(web).Find(),
+            .. RazorPageEntryPoints.Find(web, views),
+            .. BlazorEntryPoints.Find(web, views),
+            .. FastEndpointsEntryPoints.Find(web),
+            .. RpcEntryPoints.Find(web),
+            .. HealthCheckEntryPoints.Find(web),
+            .. ConsumerEntryPoints.Find(graph),
+            .. AzureFunctionEntryPoints.Find(graph),
         ];
-        graph.Dispatcher.Delegates.Resolve();
-        entries.AddRange(QueuedJobs.Find(graph));
-        entries.ForEach(web.Pipeline.AddTo);
-        entries = [.. entries.Select(web.CompleteName)];
+        graph.Dispatcher.Delegates.ResolvePendingInvocations();
+        entries.AddRange(QueuedJobEntryPoints.Find(graph));
+        entries.ForEach(web.Pipeline.AddToEntryPoint);
+        entries = [.. entries.Select(web.NormalizeRouteName)];
         entries.AddRange(startup is null ? [] : [startup]);
-        graph.Dispatcher.Delegates.Resolve();
-        entries.AddRange(UnreachedClasses.Find(graph));
-        graph.Dispatcher.Delegates.Resolve();
+        graph.Dispatcher.Delegates.ResolvePendingInvocations();
+        entries.AddRange(UnreachedClassEntryPoints.Find(graph));
+        graph.Dispatcher.Delegates.ResolvePendingInvocations();
 
         var flow = new ExceptionFlow(graph);
         return
         [
-            .. (complete?.Invoke(entries) ?? entries)
+            .. (adjustEntries?.Invoke(entries) ?? entries)
                 .Select(entry => entry with { Condition = entry.Condition.Assume(graph.HostCondition).GetPossibleSettings() })
                 .Where(entry => !entry.Condition.IsFalse)
-                .Select(entry => EntryDependencies.Collect(entry, flow))
-                .OfType<EntryResult>(),
+                .Select(entry => EntryDependencyCollector.Collect(entry, flow))
+                .OfType<EntryPointAnalysisResult>(),
         ];
     }
 }

@@ -10,7 +10,7 @@ internal sealed record CompilationFacts
     public IReadOnlyList<ClientFact> Clients { get; init; } = [];
 
     /// <summary>The client names that the code requests from the client factory, wherever they are registered.</summary>
-    public ClientNamesAsked NamesAsked { get; init; } = ClientNamesAsked.None;
+    public RequestedClientNames RequestedClientNames { get; init; } = RequestedClientNames.None;
 
     public IReadOnlyList<ConnectionFact> Connections { get; init; } = [];
 
@@ -20,20 +20,20 @@ internal sealed record CompilationFacts
     public IReadOnlyList<EndpointSink> Sinks { get; init; } = [];
 
     /// <summary>The first endpoint that a gateway handles itself. Null if there is none or the program is no gateway.</summary>
-    public Location? OwnEndpoint { get; init; }
+    public Location? FirstGatewayEndpoint { get; init; }
 
     /// <summary>True if the code cancels some calls before their client's timeout expires.</summary>
-    public bool HasOwnDeadlines { get; init; }
+    public bool HasCustomDeadlines { get; init; }
 
     /// <summary>True when some gRPC calls may have a deadline.</summary>
     public bool HasGrpcDeadlines { get; init; }
 
     /// <summary>The number of calls that were examined because of their name.</summary>
-    public int Candidates { get; init; }
+    public int CandidateCallCount { get; init; }
 
     /// <summary>The number of candidate calls that bind to a symbol.</summary>
-    public int Bound { get; init; }
+    public int BoundCallCount { get; init; }
 
     /// <summary>The number of candidate calls that do not bind and were recognized by name.</summary>
-    public int MatchedByName { get; init; }
+    public int NameMatchedCallCount { get; init; }
 }

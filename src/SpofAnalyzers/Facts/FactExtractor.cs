@@ -22,21 +22,21 @@ internal static class FactExtractor
     {
         cancellationToken.ThrowIfCancellationRequested();
         var (clients, namesAsked) = HttpFacts.Extract(context, trees, cancellationToken);
-        var connections = ConnectionFacts.Extract(context, trees, cancellationToken);
-        var state = StateFacts.Extract(context, trees, cancellationToken);
+        var connections = ConnectionExtractor.Extract(context, trees, cancellationToken);
+        var state = StateFactExtractor.Extract(context, trees, cancellationToken);
         return new CompilationFacts
         {
             Clients = clients.Facts,
-            NamesAsked = namesAsked,
+            RequestedClientNames = namesAsked,
             Connections = connections.Facts,
             State = state,
             Sinks = EndpointSinks.Extract(context, trees, cancellationToken),
-            OwnEndpoint = GatewayEndpoints.First(context, trees, cancellationToken),
-            HasOwnDeadlines = OwnDeadlines.In(trees, cancellationToken),
-            HasGrpcDeadlines = clients.Facts.Any(c => c.IsGrpc) && OwnDeadlines.OfGrpcIn(trees, cancellationToken),
-            Candidates = clients.Candidates + connections.Candidates,
-            Bound = clients.Bound + connections.Bound,
-            MatchedByName = clients.MatchedByName + connections.MatchedByName,
+            FirstGatewayEndpoint = GatewayEndpoints.FindFirstEndpoint(context, trees, cancellationToken),
+            HasCustomDeadlines = CustomDeadlines.MayExistIn(trees, cancellationToken),
+            HasGrpcDeadlines = clients.Facts.Any(c => c.IsGrpc) && CustomDeadlines.MayExistForGrpcIn(trees, cancellationToken),
+            CandidateCallCount = clients.CandidateCount + connections.CandidateCount,
+            BoundCallCount = clients.BoundCount + connections.BoundCount,
+            NameMatchedCallCount = clients.MatchedByNameCount + connections.MatchedByNameCount,
         };
     }
 }

@@ -5,13 +5,13 @@ internal sealed class CallDispatcher(CallGraph graph)
 {
     public const string UnknownClassReason = "the implementing class could not be determined";
 
-    private (Call? Call, CallNode? Callee, Value? Output) _lastCall;
+    private (EvaluatedCall? Call, CallNode? Callee, Value? Output) _lastCall;
 
     /// <summary>The delegates that were stored in members and collections.</summary>
     public StoredDelegates Delegates { get; } = new(graph);
 
     /// <summary>Evaluates a call and adds its edges to the scope.</summary>
-    public Value Dispatch(Call call, CallScope scope)
+    public Value Dispatch(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Construction)
         {
@@ -20,8 +20,8 @@ internal sealed class CallDispatcher(CallGraph graph)
                 return LibraryCalls.Evaluate(call, scope);
             }
 
-            var instance = Construct(call, type, scope);
-            return (Value?)Serialization.ExecuteResult(instance, scope) ?? instance;
+            var instance = ConstructInstance(call, type, scope);
+            return (Value?)ResponseSerialization.ExecuteResult(instance, scope) ?? instance;
         }
 
         if (call is { Method.MethodKind: MethodKind.Constructor, DeclaringType: { IsSource: true } owner })
@@ -30,7 +30,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             return Value.Unknown;
         }
 
-        if (graph.Dependencies.FindModeledSource(call) is { } connection)
+        if (graph.Dependencies.FindModeledSourceConnection(call) is { } connection)
         {
             return ClientIntrinsics.CallServer(call, connection, scope);
         }
@@ -40,7 +40,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             call.Method is { IsStatic: true, IsAbstract: false, IsVirtual: false } or { ContainingType.Name: "" };
         if (isStaticallyBound && graph.Program.GetBody(call.Method!) is not null)
         {
-            return Enter(call, new ClosedMethod(call.Method!, call.DeclaringType!), scope);
+            return EnterCallee(call, new ClosedMethod(call.Method!, call.DeclaringType!), scope);
         }
 
         if (call.Receiver is null)
@@ -49,42 +49,42 @@ internal sealed class CallDispatcher(CallGraph graph)
         }
 
         var receiver = call.Receiver.Map(option => InferReceiver(option, call, scope));
-        return scope.ForEach(receiver, (option, inner) =>
-            DispatchOn(option == call.Receiver ? call : call with { Receiver = option }, inner)
+        return scope.EvaluateForEachAlternative(receiver, (option, inner) =>
+            DispatchOnReceiver(option == call.Receiver ? call : call with { Receiver = option }, inner)
         );
     }
 
     /// <summary>Invokes a delegate. Omitted arguments are unknown.</summary>
     public Value Invoke(Value function, IReadOnlyList<Value> arguments, CallScope scope)
     {
-        var call = new Call(CallKind.Method, nameof(Action.Invoke), scope.Location)
+        var call = new EvaluatedCall(CallKind.Method, nameof(Action.Invoke), scope.Location)
         {
-            Arguments = Call.CreateArguments(arguments),
+            Arguments = EvaluatedCall.CreateArguments(arguments),
         };
-        return scope.ForEach(function, (option, inner) =>
+        return scope.EvaluateForEachAlternative(function, (option, inner) =>
             option is Function target ? InvokeFunction(target, call, inner) : Value.Unknown
         );
     }
 
     /// <summary>Creates an object of a source class with its parameterless constructor, or with given arguments.</summary>
-    public Instance Construct(Call call, ClosedType type, CallScope scope)
+    public Instance ConstructInstance(EvaluatedCall call, ClosedType type, CallScope scope)
     {
         var instance = scope.Allocate(call, type, isExact: true);
         var constructors = ((INamedTypeSymbol)type.Symbol).InstanceConstructors;
         var constructor = call.Method
-            ?? Overloads.Select(constructors, call with { TypeArguments = [] }, graph.Types).FirstOrDefault();
+            ?? Overloads.FindApplicable(constructors, call with { TypeArguments = [] }, graph.Types).FirstOrDefault();
         ClientIntrinsics.AttachConnection(instance, call, scope);
         if (constructor is not null)
         {
             RunConstructor(call with { Receiver = instance, Method = constructor, TypeArguments = [] }, type, scope);
         }
 
-        ClientIntrinsics.ConfigureContext(instance, scope);
+        ClientIntrinsics.RunOnConfiguring(instance, scope);
         return instance;
     }
 
     /// <summary>Returns the value that the last dispatched call assigned to an <c>out</c> or <c>ref</c> parameter.</summary>
-    public Value GetOutValue(Call call, IParameterSymbol parameter)
+    public Value GetOutValue(EvaluatedCall call, IParameterSymbol parameter)
     {
         if (_lastCall.Call?.Syntax != call.Syntax || call.Receiver is Union)
         {
@@ -96,12 +96,12 @@ internal sealed class CallDispatcher(CallGraph graph)
     }
 
     /// <summary>Supplies the value of the <c>out</c> parameter of a library call.</summary>
-    public void SetOutValue(Call call, Value value) => _lastCall = (call, null, value);
+    public void SetOutValue(EvaluatedCall call, Value value) => _lastCall = (call, null, value);
 
     /// <summary>
     /// Replaces an unknown receiver with what its static type implies: a service, a client or any object of the type.
     /// </summary>
-    private Value InferReceiver(Value receiver, Call call, CallScope scope)
+    private Value InferReceiver(Value receiver, EvaluatedCall call, CallScope scope)
     {
         // A member that reflection assigns, such as an injected property, appears to be null.
         receiver =
@@ -118,10 +118,10 @@ internal sealed class CallDispatcher(CallGraph graph)
             return graph.Services.Options.GetBoundObject(type, section);
         }
 
-        return receiver.IsUnknown ? graph.Services.Infer(type, scope) : receiver;
+        return receiver.IsUnknown ? graph.Services.InferValue(type, scope) : receiver;
     }
 
-    private Value DispatchStatic(Call call, CallScope scope)
+    private Value DispatchStatic(EvaluatedCall call, CallScope scope)
     {
         if (
             call.ReceiverType is { IsSource: true } type
@@ -130,7 +130,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         )
         {
             return graph.Members.FindTarget(type, method, call.DeclaringType) is { } target
-                ? Enter(call, target, scope)
+                ? EnterCallee(call, target, scope)
                 : Value.Unknown;
         }
 
@@ -142,7 +142,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         return LibraryCalls.Evaluate(call, scope);
     }
 
-    private Value DispatchOn(Call call, CallScope scope)
+    private Value DispatchOnReceiver(EvaluatedCall call, CallScope scope)
     {
         if (call.Receiver is Function function && call.Name is nameof(Action.Invoke) or nameof(Delegate.DynamicInvoke))
         {
@@ -167,7 +167,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         return type.IsSource ? DispatchOnClass(call, instance, type, scope) : LibraryCalls.Evaluate(call, scope);
     }
 
-    private Value DispatchUnresolved(Call call, CallScope scope)
+    private Value DispatchUnresolved(EvaluatedCall call, CallScope scope)
     {
         if (
             call.Receiver!.IsUnknown
@@ -182,7 +182,7 @@ internal sealed class CallDispatcher(CallGraph graph)
     }
 
     /// <summary>Dispatches the call to the override in every subclass (class hierarchy analysis).</summary>
-    private Value DispatchOnSubclasses(Call call, Instance instance, ClosedType type, CallScope scope)
+    private Value DispatchOnSubclasses(EvaluatedCall call, Instance instance, ClosedType type, CallScope scope)
     {
         var groups = graph
             .Types.GetImplementations(type)
@@ -194,23 +194,25 @@ internal sealed class CallDispatcher(CallGraph graph)
         }
 
         var choices = Condition.CreateChoice($"{type.Id}:{call.Name}", groups.Count, UnknownClassReason);
-        var results = new List<Option>();
+        var results = new List<GuardedValue>();
         foreach (var (group, choice) in groups.Zip(choices, (group, choice) => (group.ToList(), choice)))
         {
             var owner = group.Count == 1 ? group[0] : FindTargets(call, group[0]).FirstOrDefault()?.Owner;
             var receiver = graph.Types.GetPlaceholder(owner is { IsSource: true } ? owner : group[0], isExact: group.Count == 1);
-            results.Add(new(DispatchOnClass(call with { Receiver = receiver }, receiver, group[0], scope.When(choice)), choice));
+            results.Add(
+                new(DispatchOnClass(call with { Receiver = receiver }, receiver, group[0], scope.WithCondition(choice)), choice)
+            );
         }
 
         return Union.Create(results);
     }
 
-    private Value DispatchOnClass(Call call, Instance instance, ClosedType type, CallScope scope)
+    private Value DispatchOnClass(EvaluatedCall call, Instance instance, ClosedType type, CallScope scope)
     {
         var targets = FindTargets(call, type).ToList();
         if (targets is [var target, ..] && graph.Program.GetBody(target.Method) is not null)
         {
-            return Enter(call, target, scope);
+            return EnterCallee(call, target, scope);
         }
 
         var member = targets.FirstOrDefault()?.Method.AssociatedSymbol ?? call.Member;
@@ -222,7 +224,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         var declaring = graph.Types.Close(member?.ContainingType.OriginalDefinition, null);
         if (
             declaring is { IsSource: true, IsInterface: false }
-            && type.Supertypes.FirstOrDefault(declaring.HasDefinitionOf) is { } owner
+            && type.Supertypes.FirstOrDefault(declaring.HasSameDefinitionAs) is { } owner
         )
         {
             return AccessMember(call, instance, member!, owner, scope);
@@ -233,7 +235,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         return isExcluded ? Value.Unknown : LibraryCalls.Evaluate(call, scope);
     }
 
-    private IEnumerable<ClosedMethod> FindTargets(Call call, ClosedType type)
+    private IEnumerable<ClosedMethod> FindTargets(EvaluatedCall call, ClosedType type)
     {
         if (call.Method is { } method)
         {
@@ -257,11 +259,11 @@ internal sealed class CallDispatcher(CallGraph graph)
             _ => call.Name,
         };
         var named = MemberLookup.FindByName(type, name).ToList();
-        var selected = Overloads.Select(named.Select(candidate => candidate.Method), call, graph.Types);
+        var selected = Overloads.FindApplicable(named.Select(candidate => candidate.Method), call, graph.Types);
         return selected.Select(overload => named.Find(candidate => ReferenceEquals(candidate.Method, overload)));
     }
 
-    private Value AccessMember(Call call, Instance instance, ISymbol member, ClosedType owner, CallScope scope)
+    private Value AccessMember(EvaluatedCall call, Instance instance, ISymbol member, ClosedType owner, CallScope scope)
     {
         if (call.Kind != CallKind.Set)
         {
@@ -272,7 +274,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         return Value.Unknown;
     }
 
-    private Value InvokeFunction(Function function, Call call, CallScope scope)
+    private Value InvokeFunction(Function function, EvaluatedCall call, CallScope scope)
     {
         if (function is Closure closure)
         {
@@ -281,16 +283,23 @@ internal sealed class CallDispatcher(CallGraph graph)
             {
                 Captures = closure.Captures,
             };
-            return Enter(call, context, scope);
+            return EnterCallee(call, context, scope);
         }
 
         var target = ((MethodGroup)function).Call;
         return target is { Receiver: null, Method.IsExtensionMethod: true }
-            ? Dispatch(target with { Receiver = call[0], Arguments = Call.CreateArguments(call.Values.Skip(1)) }, scope)
-            : Dispatch(target with { Arguments = Call.CreateArguments(call.Values) }, scope);
+            ? Dispatch(
+                target with
+                {
+                    Receiver = call[0],
+                    Arguments = EvaluatedCall.CreateArguments(call.ArgumentValues.Skip(1)),
+                },
+                scope
+            )
+            : Dispatch(target with { Arguments = EvaluatedCall.CreateArguments(call.ArgumentValues) }, scope);
     }
 
-    private void RunConstructor(Call call, ClosedType type, CallScope scope)
+    private void RunConstructor(EvaluatedCall call, ClosedType type, CallScope scope)
     {
         if (call.Receiver is not Instance instance)
         {
@@ -303,7 +312,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             var arguments = BindArguments(call, constructor);
             foreach (var parameter in constructor.Parameters)
             {
-                Heap.WritePrimaryParameter(instance, parameter, arguments[parameter.Ordinal]);
+                AbstractHeap.WritePrimaryParameter(instance, parameter, arguments[parameter.Ordinal]);
             }
         }
 
@@ -314,14 +323,15 @@ internal sealed class CallDispatcher(CallGraph graph)
             RunImplicitBaseConstructor(instance, type, call.Syntax, scope);
         }
 
-        Enter(call, new ClosedMethod(constructor, type), scope);
+        EnterCallee(call, new ClosedMethod(constructor, type), scope);
     }
 
     private void RunImplicitBaseConstructor(Instance instance, ClosedType type, SyntaxNode syntax, CallScope scope)
     {
         if (
             type.BaseType is { IsSource: true, Symbol: INamedTypeSymbol symbol } baseType
-            && symbol.InstanceConstructors.FirstOrDefault(candidate => MemberLookup.Accepts(candidate, 0)) is { } constructor
+            && symbol.InstanceConstructors.FirstOrDefault(candidate => MemberLookup.AcceptsArgumentCount(candidate, 0))
+                is { } constructor
         )
         {
             RunConstructor(
@@ -332,7 +342,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         }
     }
 
-    private Value Enter(Call call, ClosedMethod target, CallScope scope)
+    private Value EnterCallee(EvaluatedCall call, ClosedMethod target, CallScope scope)
     {
         if (graph.Program.GetBody(target.Method) is not { Method: { } method } body)
         {
@@ -347,18 +357,18 @@ internal sealed class CallDispatcher(CallGraph graph)
         var types = TypeBinding.Bind(target.Owner.Bindings, method.TypeParameters, typeArguments);
         var receiver = method.IsStatic ? Value.Unknown : call.Receiver ?? Value.Unknown;
 
-        return Enter(call, new CallingContext(body, receiver, types, arguments), scope);
+        return EnterCallee(call, new CallingContext(body, receiver, types, arguments), scope);
     }
 
-    private Value Enter(Call call, CallingContext context, CallScope scope)
+    private Value EnterCallee(EvaluatedCall call, CallingContext context, CallScope scope)
     {
-        var callee = graph.Enter(context, scope);
+        var callee = graph.EnterBody(context, scope);
         _lastCall = (call, callee, null);
         return callee.Result;
     }
 
     /// <summary>Returns the values of the parameters of a method, in their order.</summary>
-    public static ValueList<Value> BindArguments(Call call, IMethodSymbol method)
+    public static ValueList<Value> BindArguments(EvaluatedCall call, IMethodSymbol method)
     {
         var offset = method.IsExtensionMethod ? 1 : 0;
         return new(
@@ -382,7 +392,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             return
                 declared is { HasExplicitDefaultValue: true }
                 && (declared.ExplicitDefaultValue is not null || !declared.Type.IsValueType)
-                ? Operators.CreateConstant(declared.ExplicitDefaultValue, declared.Type)
+                ? ValueOperators.CreateConstant(declared.ExplicitDefaultValue, declared.Type)
                 : Value.Unknown;
         }
     }

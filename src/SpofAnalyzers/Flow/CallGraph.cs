@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Flow;
 /// </summary>
 internal interface IIntrinsic
 {
-    Value? Evaluate(Call call, CallScope scope);
+    Value? Evaluate(EvaluatedCall call, CallScope scope);
 }
 
 /// <summary>
@@ -27,7 +27,7 @@ internal sealed class CallGraph
     /// <param name="program">The source code.</param>
     /// <param name="dependencies">The clients and connections that fact extraction found.</param>
     /// <param name="maxSteps">The limit on evaluated operations. Bodies beyond it are unresolved.</param>
-    public CallGraph(SourceProgram program, DependencyTable dependencies, long maxSteps = InterpreterLimits.DefaultSteps)
+    public CallGraph(SourceProgram program, DependencyTable dependencies, long maxSteps = InterpreterLimits.DefaultMaxSteps)
     {
         _maxSteps = maxSteps;
         Program = program;
@@ -62,7 +62,7 @@ internal sealed class CallGraph
 
     public DependencyTable Dependencies { get; }
 
-    public Heap Heap { get; }
+    public AbstractHeap Heap { get; }
 
     public ServiceResolver Services { get; }
 
@@ -84,7 +84,7 @@ internal sealed class CallGraph
     public Condition ServiceCondition { get; private set; } = Condition.True;
 
     /// <summary>True if the limit on steps left a body unevaluated.</summary>
-    public bool IsCutOff { get; private set; }
+    public bool IsStepLimitExceeded { get; private set; }
 
     /// <summary>The source types whose code has been evaluated, or that have been instantiated.</summary>
     public HashSet<ClosedType> ReachedTypes { get; } = [];
@@ -93,7 +93,7 @@ internal sealed class CallGraph
     public int Depth => _depth;
 
     /// <summary>Receives the position of each call before it is evaluated.</summary>
-    public Action<FlowPoint>? Observer { get; set; }
+    public Action<FlowPoint>? OnBeforeCall { get; set; }
 
     /// <summary>Returns true if a body has been evaluated in some context.</summary>
     public bool HasReached(MethodBody body) => _usages.ContainsKey(body);
@@ -102,9 +102,9 @@ internal sealed class CallGraph
     public CallScope CreateScope(SyntaxNode location) => new(this, new(++_nodeCount, null), location);
 
     /// <summary>Adds an edge to a body, and evaluates the body unless that was done for an equal context.</summary>
-    public CallNode Enter(CallingContext context, CallScope scope)
+    public CallNode EnterBody(CallingContext context, CallScope scope)
     {
-        var usage = _usages.GetOrNew(context.Body);
+        var usage = _usages.GetOrAddNew(context.Body);
         var caller = scope.Node.Context;
         context = context with
         {
@@ -113,12 +113,12 @@ internal sealed class CallGraph
         };
         if (!_nodes.TryGetValue(context, out var node))
         {
-            context = Widening.Widen(context, usage.Contexts, usage.CountRecursion(context), scope);
+            context = ContextWidening.Widen(context, usage.ContextCount, usage.CountRecursion(context), scope);
             if (!_nodes.TryGetValue(context, out node))
             {
                 _nodes.Add(context, node = new(++_nodeCount, context));
-                usage.Contexts++;
-                Schedule(node, usage);
+                usage.ContextCount++;
+                EvaluateOrDefer(node, usage);
             }
         }
 
@@ -132,7 +132,7 @@ internal sealed class CallGraph
     }
 
     /// <summary>Runs a function and specifies whether the objects that it creates count as singletons.</summary>
-    public Value CreateObjects(bool areSingletons, Func<Value> create, Condition? condition = null)
+    public Value RunWithObjectLifetime(bool areSingletons, Func<Value> create, Condition? condition = null)
     {
         var outer = (IsCreatingSingleton, ServiceCondition);
         (IsCreatingSingleton, ServiceCondition) = (areSingletons, condition ?? Condition.True);
@@ -153,25 +153,25 @@ internal sealed class CallGraph
     }
 
     /// <summary>Charges steps to the budget. Returns false if it is exhausted.</summary>
-    public bool TrySpend(int steps)
+    public bool TrySpendSteps(int steps)
     {
         _steps += steps;
-        IsCutOff |= _steps > _maxSteps;
-        return !IsCutOff;
+        IsStepLimitExceeded |= _steps > _maxSteps;
+        return !IsStepLimitExceeded;
     }
 
-    private void Schedule(CallNode node, BodyUsage usage)
+    private void EvaluateOrDefer(CallNode node, BodyUsage usage)
     {
         var context = node.Context!;
         var scope = new CallScope(this, node, context.Body.Syntax);
         if (
-            usage.Activations.Count >= InterpreterLimits.Recursion
-            && context.Types?.GetLargestSize() > InterpreterLimits.RecursiveTypeSize
+            usage.Activations.Count >= InterpreterLimits.MaxRecursionDepth
+            && context.Types?.GetLargestSize() > InterpreterLimits.MaxRecursiveTypeSize
         )
         {
             scope.AddUnresolvedCall("a generic method calls itself with ever larger type arguments");
         }
-        else if (_depth >= InterpreterLimits.CallDepth)
+        else if (_depth >= InterpreterLimits.MaxCallDepth)
         {
             Defer(() => Evaluate(scope, usage));
         }
@@ -196,7 +196,7 @@ internal sealed class CallGraph
 
         usage.Activations.Push(scope.Node.Context);
         _depth++;
-        if (!TrySpend(StepsPerNode) || !new BodyInterpreter(this, scope.Node).TryEvaluate())
+        if (!TrySpendSteps(StepsPerNode) || !new BodyInterpreter(this, scope.Node).TryEvaluate())
         {
             scope.AddUnresolvedCall("the program's call graph exceeds the analysis limit");
         }
@@ -208,7 +208,7 @@ internal sealed class CallGraph
 
     private sealed class BodyUsage
     {
-        public int Contexts { get; set; }
+        public int ContextCount { get; set; }
 
         /// <summary>The contexts in which the body is on the stack.</summary>
         public Stack<CallingContext> Activations { get; } = [];

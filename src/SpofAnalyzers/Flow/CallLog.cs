@@ -3,18 +3,18 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Records library calls with their evaluated arguments, in evaluation order.</summary>
 internal sealed class CallLog
 {
-    private readonly Dictionary<string, List<(int Index, Call Call)>> _byName = new(StringComparer.Ordinal);
-    private readonly List<Call> _startup = [];
+    private readonly Dictionary<string, List<(int Index, EvaluatedCall Call)>> _byName = new(StringComparer.Ordinal);
+    private readonly List<EvaluatedCall> _startup = [];
     private int _count;
 
     /// <summary>The names of the methods that are also logged outside of startup code.</summary>
     public HashSet<string> ObservedNames { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The calls of startup code.</summary>
-    public IReadOnlyList<Call> StartupCalls => _startup;
+    public IReadOnlyList<EvaluatedCall> StartupCalls => _startup;
 
     /// <summary>Logs a call of startup code or with an observed name. Returns the call with its path condition.</summary>
-    public Call Add(Call call, CallScope scope)
+    public EvaluatedCall Add(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Get || !(scope.IsStartup || ObservedNames.Contains(call.Name)))
         {
@@ -22,7 +22,7 @@ internal sealed class CallLog
         }
 
         call = call with { Condition = scope.FullCondition };
-        _byName.GetOrNew(call.Name).Add((_count++, call));
+        _byName.GetOrAddNew(call.Name).Add((_count++, call));
         if (scope.IsStartup)
         {
             _startup.Add(call);
@@ -32,7 +32,7 @@ internal sealed class CallLog
     }
 
     /// <summary>Returns the calls to members with any of the names. Each assignment to a property counts as a call.</summary>
-    public IReadOnlyList<Call> Find(params IEnumerable<string> names) =>
+    public IReadOnlyList<EvaluatedCall> Find(params IEnumerable<string> names) =>
         [
             .. names
                 .SelectMany(name => _byName.TryGetValue(name, out var calls) ? calls : [])

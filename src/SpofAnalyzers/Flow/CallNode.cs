@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>Specifies the effect of an unavailable dependency, weakest first. A path is as strong as its weakest edge.</summary>
-internal enum Need
+internal enum CallDependencyStrength
 {
     /// <summary>The dependency is called once, and the result is kept.</summary>
     Start,
@@ -46,13 +46,13 @@ internal sealed record CallEdge(SyntaxNode Location, Condition Condition)
 {
     public CallNode? Callee { get; init; }
 
-    public RemoteCall? Remote { get; init; }
+    public RemoteCall? RemoteCall { get; init; }
 
     /// <summary>The position in the caller's body; null if the caller has no body.</summary>
     public FlowPoint? Point { get; init; }
 
     /// <summary>The maximum strength of a dependency that is reached through this edge.</summary>
-    public Need Limit { get; init; } = Need.Hard;
+    public CallDependencyStrength MaxStrength { get; init; } = CallDependencyStrength.Hard;
 
     /// <summary>The reason that the strength is limited, or that the call was not resolved.</summary>
     public string? Reason { get; init; }

@@ -9,7 +9,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
     /// <summary>
     /// The <see cref="Iteration"/> of code that runs after a failure. Its objects differ from those of the normal pass.
     /// </summary>
-    public const int AfterFailure = -1;
+    public const int AfterFailureIteration = -1;
 
     /// <summary>The list that receives edges; null to evaluate code without attributing its calls to the caller.</summary>
     public List<CallEdge>? Edges { get; init; } = Node.Edges;
@@ -33,9 +33,9 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
 
     public CallMode Mode { get; init; }
 
-    public Need Limit { get; init; } = Need.Hard;
+    public CallDependencyStrength MaxStrength { get; init; } = CallDependencyStrength.Hard;
 
-    public string? Reason { get; init; }
+    public string? StrengthLimitReason { get; init; }
 
     public bool IsStartup => StartupCondition is not null;
 
@@ -44,15 +44,17 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
 
     public TypeTable Types => Graph.Types;
 
-    public CallScope When(Condition condition) => condition.IsTrue ? this : this with { Condition = Condition.And(condition) };
+    public CallScope WithCondition(Condition condition) =>
+        condition.IsTrue ? this : this with { Condition = Condition.And(condition) };
 
-    public CallScope LimitTo(Need limit, string reason) => limit < Limit ? this with { Limit = limit, Reason = reason } : this;
+    public CallScope WithMaxStrength(CallDependencyStrength limit, string reason) =>
+        limit < MaxStrength ? this with { MaxStrength = limit, StrengthLimitReason = reason } : this;
 
     /// <summary>Returns the scope for code that a library runs on behalf of the caller.</summary>
-    public CallScope AsCallback() => Mode == CallMode.Direct ? this with { Mode = CallMode.Callback } : this;
+    public CallScope WithCallbackMode() => Mode == CallMode.Direct ? this with { Mode = CallMode.Callback } : this;
 
     /// <summary>Evaluates a function for each alternative of a value, under the condition of that alternative.</summary>
-    public Value ForEach(Value value, Func<Value, CallScope, Value> evaluate)
+    public Value EvaluateForEachAlternative(Value value, Func<Value, CallScope, Value> evaluate)
     {
         if (value is not Union union)
         {
@@ -60,10 +62,10 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
         }
 
         // The caller has tested for null, or it fails for a reason that is not an outage.
-        var results = new List<Option>();
+        var results = new List<GuardedValue>();
         foreach (var option in union.Options.Where(option => option.Value != Value.Null))
         {
-            if (When(option.Condition) is { Condition.IsFalse: false } scope)
+            if (WithCondition(option.Condition) is { Condition.IsFalse: false } scope)
             {
                 results.Add(option with { Value = evaluate(option.Value, scope) });
             }
@@ -79,11 +81,11 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
     /// Calls the object's source methods that have the name. <paramref name="getArgument"/> supplies the arguments.
     /// </summary>
     public Value CallByName(Value receiver, string name, Func<IParameterSymbol, ClosedType?, Value>? getArgument = null) =>
-        ForEach(receiver, (option, scope) =>
+        EvaluateForEachAlternative(receiver, (option, scope) =>
         {
             var methods = option is Instance { Type: { } type } ? MemberLookup.FindByName(type, name) : [];
             return Union.Create([
-                .. methods.Select(method => new Option(scope.CallMethod(option, method, getArgument), Condition.True)),
+                .. methods.Select(method => new GuardedValue(scope.CallMethod(option, method, getArgument), Condition.True)),
             ]);
         });
 
@@ -100,23 +102,23 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
         var arguments = method.Method.Parameters.Select(parameter =>
             getArgument?.Invoke(parameter, Types.Close(parameter.Type, method.Owner.Bindings)) ?? Value.Unknown
         );
-        return Graph.Enter(new(body, receiver, method.Owner.Bindings, new(arguments)), this).Result;
+        return Graph.EnterBody(new(body, receiver, method.Owner.Bindings, new(arguments)), this).Result;
     }
 
     /// <summary>Returns the object that a call creates. Evaluating the call again yields the same object.</summary>
-    public Instance Allocate(Call call, ClosedType? type, bool isExact) =>
+    public Instance Allocate(EvaluatedCall call, ClosedType? type, bool isExact) =>
         Node.Allocations.GetOrAdd((call.Syntax, type?.Id + call.Name, Iteration), _ => new(type)
             {
                 IsExact = isExact,
                 IsSingleton = Graph.IsCreatingSingleton,
-                IsFailureResult = Iteration == AfterFailure,
+                IsFailureResult = Iteration == AfterFailureIteration,
                 Creator = Node,
                 CreationCondition = IsStartup ? FullCondition : Graph.ServiceCondition,
             });
 
     public void AddEdge(CallNode callee) => Add(CreateEdge() with { Callee = callee });
 
-    public void AddRemoteCall(RemoteCall call) => Add(CreateEdge() with { Remote = call });
+    public void AddRemoteCall(RemoteCall call) => Add(CreateEdge() with { RemoteCall = call });
 
     /// <summary>Records that a call could not be followed, so that its dependencies are unknown.</summary>
     public void AddUnresolvedCall(string reason) => Add(CreateEdge() with { Reason = reason });
@@ -126,8 +128,8 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
         {
             Point = Point,
             Mode = Mode,
-            Limit = Limit,
-            Reason = Reason,
+            MaxStrength = MaxStrength,
+            Reason = StrengthLimitReason,
         };
 
     private void Add(CallEdge edge)

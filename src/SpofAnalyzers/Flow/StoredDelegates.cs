@@ -12,22 +12,22 @@ internal sealed class StoredDelegates(CallGraph graph)
     private ILookup<string, ClosedMethod>? _methods;
 
     /// <summary>Returns the key under which delegates in the collections of the current class are recorded.</summary>
-    public static string GetCollectionName(CallScope scope) => scope.Node.Context?.Body.Method?.ContainingType.Name + "[]";
+    public static string GetCollectionStorageKey(CallScope scope) => scope.Node.Context?.Body.Method?.ContainingType.Name + "[]";
 
     /// <summary>Returns the key under which delegates of a type are recorded when they are written to a channel.</summary>
-    public static string GetChannelName(ClosedType? delegateType) => $"channel:{delegateType?.Id}";
+    public static string GetChannelStorageKey(ClosedType? delegateType) => $"channel:{delegateType?.Id}";
 
     /// <summary>Records the functions among the alternatives of a stored value.</summary>
     public void Add(string name, Value value)
     {
         foreach (var function in value.GetOptions().Select(option => option.Value).OfType<Function>())
         {
-            _functions.GetOrNew(name).Add(function);
+            _functions.GetOrAddNew(name).Add(function);
         }
     }
 
     /// <summary>Adds edges to the functions that an unknown delegate can be, including those that are stored later.</summary>
-    public void AddUnresolvedInvocation(Call call, CallScope scope)
+    public void AddUnresolvedInvocation(EvaluatedCall call, CallScope scope)
     {
         var target = call.Syntax.Parent is ConditionalAccessExpressionSyntax access
             ? access.Expression
@@ -37,11 +37,19 @@ internal sealed class StoredDelegates(CallGraph graph)
             target = inner;
         }
 
-        string[] names = [target?.GetLastToken().ValueText ?? "", GetCollectionName(scope), GetChannelName(call.ReceiverType)];
+        string[] names =
+        [
+            target?.GetLastToken().ValueText ?? "",
+            GetCollectionStorageKey(scope),
+            GetChannelStorageKey(call.ReceiverType),
+        ];
         foreach (var name in names)
         {
             var node = _invocations.GetOrAdd(name, _ => (graph.CreateScope(call.Syntax), [])).Scope.Node;
-            scope.AsCallback().LimitTo(Need.Unknown, "the target of the delegate could not be determined").AddEdge(node);
+            scope
+                .WithCallbackMode()
+                .WithMaxStrength(CallDependencyStrength.Unknown, "the target of the delegate could not be determined")
+                .AddEdge(node);
         }
     }
 
@@ -52,7 +60,7 @@ internal sealed class StoredDelegates(CallGraph graph)
         {
             var inner = graph.CreateScope(scope.Location);
             _invoked.Add(function, node = inner.Node);
-            graph.Defer(() => inner.Invoke(Widening.Reduce(function, inner)));
+            graph.Defer(() => inner.Invoke(ContextWidening.ReduceCapturesToTypes(function, inner)));
         }
 
         scope.AddEdge(node);
@@ -61,8 +69,8 @@ internal sealed class StoredDelegates(CallGraph graph)
     /// <summary>Calls every public source method that has the name of a call and accepts its arguments.</summary>
     /// <param name="call">The call.</param>
     /// <param name="matchesArguments">False if the arguments are unknown, as with reflection.</param>
-    /// <param name="scope">The caller, limited to <see cref="Need.Unknown"/>.</param>
-    public void CallAllNamed(Call call, bool matchesArguments, CallScope scope)
+    /// <param name="scope">The caller, limited to <see cref="CallDependencyStrength.Unknown"/>.</param>
+    public void CallAllMethodsWithName(EvaluatedCall call, bool matchesArguments, CallScope scope)
     {
         _methods ??= graph
             .Types.SourceTypes.SelectMany(
@@ -75,15 +83,15 @@ internal sealed class StoredDelegates(CallGraph graph)
         {
             var isCallable =
                 candidate.Method is { IsStatic: false, DeclaredAccessibility: Accessibility.Public or Accessibility.Internal };
-            if (!matchesArguments || (isCallable && Overloads.Select([candidate.Method], call, graph.Types).Any()))
+            if (!matchesArguments || (isCallable && Overloads.FindApplicable([candidate.Method], call, graph.Types).Any()))
             {
-                scope.AsCallback().CallMethod(graph.Types.GetPlaceholder(candidate.Owner, isExact: false), candidate);
+                scope.WithCallbackMode().CallMethod(graph.Types.GetPlaceholder(candidate.Owner, isExact: false), candidate);
             }
         }
     }
 
     /// <summary>Evaluates the stored functions for the unresolved invocations, until no new ones appear.</summary>
-    public void Resolve()
+    public void ResolvePendingInvocations()
     {
         var isChanged = true;
         while (isChanged)

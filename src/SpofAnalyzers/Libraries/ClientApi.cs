@@ -1,18 +1,18 @@
 namespace Spof.Libraries;
 
-internal enum ApiForm
+internal enum ApiMemberKind
 {
     /// <summary>A constructor. The owner is the namespace of the type.</summary>
-    New,
+    Constructor,
 
     /// <summary>A method that is called on a type that declares it, inherits it, or is extended by it.</summary>
-    On,
+    InstanceMethod,
 
     /// <summary>A static method of a type.</summary>
-    Static,
+    StaticMethod,
 
     /// <summary>A property.</summary>
-    Set,
+    Property,
 }
 
 /// <summary>Selects how the address of a client is determined.</summary>
@@ -52,7 +52,7 @@ internal sealed record AddressModel(AddressKind Form, string[] Parameters, strin
 /// The namespace of a constructed type, otherwise the types. A type without a namespace matches only if the library declares the member.
 /// </param>
 /// <param name="Name">The name of the member, or the simple name of the constructed type.</param>
-internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners, string Name)
+internal sealed record ClientApi(Library Library, ApiMemberKind Form, string[] Owners, string Name)
 {
     /// <summary>Where the member receives the address.</summary>
     public required AddressModel Address { get; init; }
@@ -64,40 +64,40 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
     public string[] Options { get; init; } = [];
 
     /// <summary>The configuration section of an Aspire client integration that adds a health check; otherwise null.</summary>
-    public string? Section { get; init; }
+    public string? SettingsSection { get; init; }
 
     /// <summary>False if the member only sets the address of a client that is created elsewhere.</summary>
-    public bool IsConnection { get; init; }
+    public bool CreatesConnection { get; init; }
 
     /// <summary>True if the member creates a connection only when it receives an address. Otherwise, a later call supplies one.</summary>
-    public bool IsToldLater { get; init; }
+    public bool IsAddressOptional { get; init; }
 
     public Server Server => Library.Server!;
 
     /// <summary>True if the member takes a name, and the AppHost or configuration supplies the address.</summary>
-    public bool IsNamed => Address.Form is AddressKind.ConnectionName or AddressKind.ServiceName;
+    public bool TakesConnectionOrServiceName => Address.Form is AddressKind.ConnectionName or AddressKind.ServiceName;
 
     /// <summary>True if the member takes a service discovery name.</summary>
-    public bool IsDiscovered => Address.Form == AddressKind.ServiceName;
+    public bool UsesServiceDiscovery => Address.Form == AddressKind.ServiceName;
 
     /// <summary>
     /// True if the address is read from the parameters, properties and keys that the model lists. False if a specialized reader
     /// determines it: for names, relational databases, Redis and RabbitMQ factories.
     /// </summary>
-    public bool IsCarried => Address.Form == AddressKind.Value && !Server.IsRelational;
+    public bool HasPlainAddress => Address.Form == AddressKind.Value && !Server.IsRelational;
 
     /// <summary>Simple names of the types that the member is called on.</summary>
-    public string[] Receivers { get; } = Array.ConvertAll(Owners, MemberGroup.RemoveQualifier);
+    public string[] ReceiverTypeNames { get; } = Array.ConvertAll(Owners, MemberGroup.RemoveQualifier);
 
     /// <summary>Returns true if this model describes the symbol. The caller has already compared the names.</summary>
-    public bool Means(ISymbol member)
+    public bool Matches(ISymbol member)
     {
         var type = member.ContainingType;
-        if (Form == ApiForm.New)
+        if (Form == ApiMemberKind.Constructor)
         {
-            foreach (var space in Owners)
+            foreach (var namespaceName in Owners)
             {
-                if (type.ContainingNamespace.IsNamed(space, space.Length))
+                if (type.ContainingNamespace.MatchesNamePrefix(namespaceName, namespaceName.Length))
                 {
                     return true;
                 }
@@ -106,10 +106,10 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
             return false;
         }
 
-        return Form == ApiForm.On
-            ? IsReceiver((member as IMethodSymbol)?.Extended()?.Type ?? type, member.ContainingAssembly)
+        return Form == ApiMemberKind.InstanceMethod
+            ? IsReceiver((member as IMethodSymbol)?.GetReceiverParameter()?.Type ?? type, member.ContainingAssembly)
                 && (TypeArgument is null || ((IMethodSymbol)member).TypeArguments.Any(a => a.Name == TypeArgument))
-            : type.IsCalled(Owners[0]);
+            : type.HasFullName(Owners[0]);
     }
 
     private bool IsReceiver(ITypeSymbol type, IAssemblySymbol declaring)
@@ -119,8 +119,8 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
             for (var i = 0; i < Owners.Length; i++)
             {
                 if (
-                    at.Name == Receivers[i]
-                    && (Owners[i].Length == at.Name.Length ? Library.Owns(declaring.Name) : at.IsCalled(Owners[i]))
+                    at.Name == ReceiverTypeNames[i]
+                    && (Owners[i].Length == at.Name.Length ? Library.MatchesPackage(declaring.Name) : at.HasFullName(Owners[i]))
                 )
                 {
                     return true;

@@ -32,18 +32,18 @@ internal static class ClientApiReader
         var typeArgument = fields.GetString("typeArgument");
         var section = fields.GetString("settingsSection");
         var isAddressOptional = fields.GetBoolean("addressOptional");
-        if (form != ApiForm.Set)
+        if (form != ApiMemberKind.Property)
         {
             fields.Require("address");
         }
         else if (isConnection)
         {
-            fields.Report("a property cannot create a client. List it under 'addressSetters'", fields.Get("property"));
+            fields.ReportError("a property cannot create a client. List it under 'addressSetters'", fields.Get("property"));
         }
 
-        if (typeArgument is not null && form != ApiForm.On)
+        if (typeArgument is not null && form != ApiMemberKind.InstanceMethod)
         {
-            fields.Report("'typeArgument' requires 'method'", fields.Get("typeArgument"));
+            fields.ReportError("'typeArgument' requires 'method'", fields.Get("typeArgument"));
         }
 
         var apis = new List<ClientApi>();
@@ -57,9 +57,9 @@ internal static class ClientApiReader
                         Address = address,
                         Options = options,
                         TypeArgument = typeArgument,
-                        Section = section,
-                        IsToldLater = isAddressOptional,
-                        IsConnection = isConnection,
+                        SettingsSection = section,
+                        IsAddressOptional = isAddressOptional,
+                        CreatesConnection = isConnection,
                     }
                 );
             }
@@ -68,30 +68,30 @@ internal static class ClientApiReader
         return apis;
     }
 
-    private static ApiForm ReadForm(JsonFields fields)
+    private static ApiMemberKind ReadForm(JsonFields fields)
     {
         var given = Array.FindAll(MemberProperties, name => fields.Get(name) is not null);
         if (given.Length != 1)
         {
-            fields.Report("exactly one of 'constructor', 'method', 'staticMethod' and 'property' is required");
+            fields.ReportError("exactly one of 'constructor', 'method', 'staticMethod' and 'property' is required");
         }
 
         return given.FirstOrDefault() switch
         {
-            "constructor" => ApiForm.New,
-            "staticMethod" => ApiForm.Static,
-            "property" => ApiForm.Set,
-            _ => ApiForm.On,
+            "constructor" => ApiMemberKind.Constructor,
+            "staticMethod" => ApiMemberKind.StaticMethod,
+            "property" => ApiMemberKind.Property,
+            _ => ApiMemberKind.InstanceMethod,
         };
     }
 
     /// <summary>Reads the listed members. Only a method can have several owners. The owner of a constructor is its namespace.</summary>
-    private static IEnumerable<MemberGroup> ReadGroups(JsonFields fields, ApiForm form) =>
+    private static IEnumerable<MemberGroup> ReadGroups(JsonFields fields, ApiMemberKind form) =>
         form switch
         {
-            ApiForm.New => ReadConstructors(fields),
-            ApiForm.Static => SplitByType(fields, "staticMethod"),
-            ApiForm.Set => SplitByType(fields, "property"),
+            ApiMemberKind.Constructor => ReadConstructors(fields),
+            ApiMemberKind.StaticMethod => SplitByType(fields, "staticMethod"),
+            ApiMemberKind.Property => SplitByType(fields, "property"),
             _ => LibraryReader.ReadMembers(fields, "method"),
         };
 
@@ -132,13 +132,13 @@ internal static class ClientApiReader
         var hasNamespace = type.IndexOf('.') > 0;
         if (!hasNamespace)
         {
-            fields.Report($"the type '{type}' must be written with its namespace", fields.Get(property));
+            fields.ReportError($"the type '{type}' must be written with its namespace", fields.Get(property));
         }
 
         return hasNamespace;
     }
 
-    private static AddressModel ReadAddress(JsonFields fields, ApiForm member)
+    private static AddressModel ReadAddress(JsonFields fields, ApiMemberKind member)
     {
         var form = fields.GetChoice("form", "value", "connectionName", "serviceName", "redisConfiguration", "rabbitMqFactory");
         var address = new AddressModel(
@@ -151,15 +151,17 @@ internal static class ClientApiReader
         {
             { IsInPropertiesOnly: true, Properties: [] } => "an address needs a 'parameter', a 'property' or a 'key'",
             { Form: AddressKind.Value } => null,
-            { Form: AddressKind.RabbitMqFactory } when member != ApiForm.New => "this address form requires 'constructor'",
+            { Form: AddressKind.RabbitMqFactory } when member != ApiMemberKind.Constructor =>
+                "this address form requires 'constructor'",
             { Form: AddressKind.RabbitMqFactory } => null,
-            _ when member is ApiForm.New or ApiForm.Set => "this address form requires 'method' or 'staticMethod'",
+            _ when member is ApiMemberKind.Constructor or ApiMemberKind.Property =>
+                "this address form requires 'method' or 'staticMethod'",
             { Form: not AddressKind.RedisConfiguration, Parameters.Length: not 1 } => "a name needs exactly one 'parameter'",
             _ => null,
         };
         if (error is not null)
         {
-            fields.Report(error);
+            fields.ReportError(error);
         }
 
         return address;

@@ -19,10 +19,10 @@ internal static class ClientOptions
     public const string HostList = "hostList";
 
     /// <summary>The code requests a server role, so the data source throws if the connection string also names one.</summary>
-    public const string RoleInCode = ConnectionUse.RoleInCode;
+    public const string RoleInCode = ConnectionUse.RoleInCodeOption;
 
     /// <summary>Connecting succeeds without a server. The client connects when the server becomes available.</summary>
-    public const string ConnectsLater = RedisConnection.ConnectsLater;
+    public const string ConnectsLater = RedisConfigurationChecks.NoAbortOnConnectOption;
 
     /// <summary>A setting with an unknown value decides whether connecting succeeds without a server.</summary>
     public const string MayConnectLater = "abortConnect=unknown";

@@ -22,16 +22,16 @@ internal sealed class Library
     public IReadOnlyList<ClientApi> Apis { get; private set; } = [];
 
     /// <summary>True if at least one member creates a connection.</summary>
-    public bool HasClients => Apis.Any(api => api.IsConnection);
+    public bool HasClients => Apis.Any(api => api.CreatesConnection);
 
     /// <summary>The calls that require the server. Null if it is required when the connection opens, or if that is unknown.</summary>
-    public ServerCalls? Calls { get; init; }
+    public ServerCalls? RemoteCalls { get; init; }
 
     /// <summary>The calls that report an outage in their result instead of throwing. Null if there are none.</summary>
-    public ServerCalls? ReturningFailure { get; init; }
+    public ServerCalls? ErrorResultCalls { get; init; }
 
     /// <summary>The methods that connect immediately, with the full names of their declaring or base types.</summary>
-    public MemberGroup[] Opens { get; init; } = [];
+    public MemberGroup[] ConnectMethods { get; init; } = [];
 
     /// <summary>Full names, without arity, of the exceptions that remote calls throw when the server refuses the connection. Empty if unknown.</summary>
     public string[] Exceptions { get; init; } = [];
@@ -43,7 +43,7 @@ internal sealed class Library
     public string[] BuilderMembers { get; init; } = [];
 
     /// <summary>Names of the Boolean client properties that are false while the server is unavailable.</summary>
-    public string[] ConnectionStates { get; init; } = [];
+    public string[] ConnectionStateProperties { get; init; } = [];
 
     /// <summary>Names of the enumeration members that, as an argument, make a remote call ignore its failure.</summary>
     public string[] FireAndForgetFlags { get; init; } = [];
@@ -55,10 +55,10 @@ internal sealed class Library
     public MessageCall[] Messages { get; init; } = [];
 
     /// <summary>Identifiers and strings with which code requests replicated queues or topics.</summary>
-    public string[] QuorumWords { get; init; } = [];
+    public string[] ReplicationNames { get; init; } = [];
 
     /// <summary>True if the library connects while the host starts, so the host cannot start without the server.</summary>
-    public bool IsNeededAtStart { get; init; }
+    public bool IsRequiredAtStartup { get; init; }
 
     /// <summary>True if only a new instance requires the server, because the library keeps its first response.</summary>
     public bool IsCachedAfterFirstUse { get; init; }
@@ -70,19 +70,19 @@ internal sealed class Library
     public SdkDefaults? Defaults { get; init; }
 
     /// <summary>True if an outage of the server only slows the application down.</summary>
-    public bool IsSpared { get; init; }
+    public bool DegradesOnOutage { get; init; }
 
     /// <summary>Explains why the strength of the dependency is unknown. Null if the calls in the code determine it.</summary>
-    public string? Doubt { get; init; }
+    public string? UnknownStrengthReason { get; init; }
 
     /// <summary>Type and method names that appear wherever code uses the server, directly or indirectly. Empty if unknown.</summary>
-    public string[] UsedThrough { get; init; } = [];
+    public string[] UsageNames { get; init; } = [];
 
     /// <summary>Simple names of the services that the <c>Add…</c> methods register. If empty, a registered client counts as used.</summary>
     public string[] Services { get; init; } = [];
 
     /// <summary>Types and methods that resolve the services themselves, so that the application does not have to name them.</summary>
-    public string[] Askers { get; init; } = [];
+    public string[] ServiceConsumers { get; init; } = [];
 
     /// <summary>Simple names of other types whose members use the connection, such as a channel or a collection.</summary>
     public string[] DerivedClients { get; init; } = [];
@@ -103,14 +103,14 @@ internal sealed class Library
     public IReadOnlyList<EntryPointModel> EntryPoints { get; private set; } = [];
 
     /// <summary>Sets the members that refer back to the library. Only <see cref="LibraryReader"/> calls this, once.</summary>
-    public void Complete(IReadOnlyList<ClientApi> apis, IReadOnlyList<EntryPointModel> entryPoints)
+    public void SetApisAndEntryPoints(IReadOnlyList<ClientApi> apis, IReadOnlyList<EntryPointModel> entryPoints)
     {
         Apis = apis;
         EntryPoints = entryPoints;
     }
 
     /// <summary>Returns true if an assembly or package is the library or depends on it.</summary>
-    public bool Owns(string package) =>
+    public bool MatchesPackage(string package) =>
         Array.Exists(Packages, word => package.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
 }
 

@@ -20,23 +20,31 @@ internal sealed class LibraryModels
         Custom = custom;
         Libraries = [.. custom, .. builtIn];
         ClientApi[] apis = [.. Libraries.SelectMany(library => library.Apis)];
-        ClientApi[] clients = Array.FindAll(apis, api => api.IsConnection);
-        _methods = IndexByName(apis.Where(api => api.Form is ApiForm.On or ApiForm.Static));
-        _constructors = IndexByName(apis.Where(api => api.Form == ApiForm.New));
-        _properties = IndexByName(apis.Where(api => api.Form == ApiForm.Set));
-        ConnectingMethods = [.. clients.Where(api => api.Form != ApiForm.New).Select(api => api.Name)];
-        ConnectingTypes = [.. clients.Where(api => api.Form == ApiForm.New).Select(api => api.Name)];
-        ContextProviders = [.. clients.Where(api => api.Receivers.Contains("DbContextOptionsBuilder")).Select(api => api.Name)];
-        DatabaseClients =
+        ClientApi[] clients = Array.FindAll(apis, api => api.CreatesConnection);
+        _methods = IndexByName(apis.Where(api => api.Form is ApiMemberKind.InstanceMethod or ApiMemberKind.StaticMethod));
+        _constructors = IndexByName(apis.Where(api => api.Form == ApiMemberKind.Constructor));
+        _properties = IndexByName(apis.Where(api => api.Form == ApiMemberKind.Property));
+        ConnectingMethods = [.. clients.Where(api => api.Form != ApiMemberKind.Constructor).Select(api => api.Name)];
+        ConnectingTypes = [.. clients.Where(api => api.Form == ApiMemberKind.Constructor).Select(api => api.Name)];
+        DbContextProviderMethods =
         [
-            .. clients.Where(api => api is { Form: ApiForm.New, Server.Kind: ServerKind.Database }).Select(api => api.Name),
+            .. clients.Where(api => api.ReceiverTypeNames.Contains("DbContextOptionsBuilder")).Select(api => api.Name),
         ];
-        AddressProperties = [.. clients.Where(api => api.Form == ApiForm.New).SelectMany(api => api.Address.Properties)];
-        Enriching = IndexEnrichMethods(clients);
+        DatabaseClientTypes =
+        [
+            .. clients
+                .Where(api => api is { Form: ApiMemberKind.Constructor, Server.Kind: ServerKind.Database })
+                .Select(api => api.Name),
+        ];
+        AddressProperties =
+        [
+            .. clients.Where(api => api.Form == ApiMemberKind.Constructor).SelectMany(api => api.Address.Properties),
+        ];
+        IntegrationsByEnrichMethod = IndexEnrichMethods(clients);
         IntegrationHealthChecks =
         [
-            .. clients.Where(api => api.Section is not null).Select(api => api.Name).Distinct(),
-            .. Enriching.Keys.Where(name => Enriching[name].Section is not null),
+            .. clients.Where(api => api.SettingsSection is not null).Select(api => api.Name).Distinct(),
+            .. IntegrationsByEnrichMethod.Keys.Where(name => IntegrationsByEnrichMethod[name].SettingsSection is not null),
         ];
         HealthChecks = IndexByMethod(Libraries, library => library.HealthChecks, library => library.Server!);
         ImplicitHealthChecks = IndexByMethod(
@@ -52,8 +60,8 @@ internal sealed class LibraryModels
         );
         EntryPoints = [.. Libraries.SelectMany(library => library.EntryPoints)];
         Mediators = [.. Libraries.Select(library => library.Mediator).OfType<MediatorModel>()];
-        _degradingCalls = [.. Libraries.Select(library => library.Calls?.Spared).OfType<ServerCalls>()];
-        _errorResultCalls = [.. Libraries.Select(library => library.ReturningFailure).OfType<ServerCalls>()];
+        _degradingCalls = [.. Libraries.Select(library => library.RemoteCalls?.DegradingCalls).OfType<ServerCalls>()];
+        _errorResultCalls = [.. Libraries.Select(library => library.ErrorResultCalls).OfType<ServerCalls>()];
         _contextCalls = [.. Libraries.SelectMany(library => library.ContextCalls)];
     }
 
@@ -91,16 +99,16 @@ internal sealed class LibraryModels
     public HashSet<string> ConnectingTypes { get; }
 
     /// <summary>The methods that connect an Entity Framework Core context to a database server.</summary>
-    public HashSet<string> ContextProviders { get; }
+    public HashSet<string> DbContextProviderMethods { get; }
 
     /// <summary>The simple names of the types whose constructors take the address of a database server.</summary>
-    public HashSet<string> DatabaseClients { get; }
+    public HashSet<string> DatabaseClientTypes { get; }
 
     /// <summary>Names of the properties that hold the address of a constructed client.</summary>
     public HashSet<string> AddressProperties { get; }
 
     /// <summary>Maps each Aspire <c>Enrich…DbContext</c> method to the <c>Add…DbContext</c> integration whose features it adds.</summary>
-    public IReadOnlyDictionary<string, ClientApi> Enriching { get; }
+    public IReadOnlyDictionary<string, ClientApi> IntegrationsByEnrichMethod { get; }
 
     /// <summary>Maps the name of each method that adds a health check to the server that it checks.</summary>
     public IReadOnlyDictionary<string, Server> HealthChecks { get; }
@@ -126,21 +134,21 @@ internal sealed class LibraryModels
     }
 
     /// <summary>Returns the models of all methods with this name, on any type.</summary>
-    public ClientApi[] MethodsNamed(string name) => _methods.TryGetValue(name, out var apis) ? apis : [];
+    public ClientApi[] GetMethodModels(string name) => _methods.TryGetValue(name, out var apis) ? apis : [];
 
     /// <summary>Returns the models of the constructors of all types with this simple name.</summary>
-    public ClientApi[] ConstructorsOf(string type) => _constructors.TryGetValue(type, out var apis) ? apis : [];
+    public ClientApi[] GetConstructorModels(string type) => _constructors.TryGetValue(type, out var apis) ? apis : [];
 
     /// <summary>Returns the models of all properties with this name, on any type.</summary>
-    public ClientApi[] PropertiesNamed(string name) => _properties.TryGetValue(name, out var apis) ? apis : [];
+    public ClientApi[] GetPropertyModels(string name) => _properties.TryGetValue(name, out var apis) ? apis : [];
 
     /// <summary>Returns the model of a method or constructor that creates a connection, or null for any other.</summary>
-    public ClientApi? Connection(IMethodSymbol method)
+    public ClientApi? FindConnectionApi(IMethodSymbol method)
     {
         var isConstructor = method.MethodKind == MethodKind.Constructor;
-        foreach (var api in isConstructor ? ConstructorsOf(method.ContainingType.Name) : MethodsNamed(method.Name))
+        foreach (var api in isConstructor ? GetConstructorModels(method.ContainingType.Name) : GetMethodModels(method.Name))
         {
-            if (api.IsConnection && api.Means(method))
+            if (api.CreatesConnection && api.Matches(method))
             {
                 return api;
             }
@@ -150,24 +158,24 @@ internal sealed class LibraryModels
     }
 
     /// <summary>Returns the calls that require the database when they are made on a context type with this simple name.</summary>
-    public ServerCalls CallsOfContext(string type) => new([new MemberGroup([type], _contextCalls)], []);
+    public ServerCalls GetDbContextCalls(string type) => new([new MemberGroup([type], _contextCalls)], []);
 
     /// <summary>Returns the simple names of the types through which code uses a connection.</summary>
     /// <param name="server">The server of the connection.</param>
     /// <param name="member">The simple name of the method or type that creates it. An unknown name selects all libraries of the server.</param>
-    public IReadOnlyCollection<string> AskedThrough(Server server, string member)
+    public IReadOnlyCollection<string> GetClientTypeNames(Server server, string member)
     {
-        ClientApi[] apis = [.. MethodsNamed(member).Concat(ConstructorsOf(member)).Where(api => api.Server == server)];
+        ClientApi[] apis = [.. GetMethodModels(member).Concat(GetConstructorModels(member)).Where(api => api.Server == server)];
         Library[] libraries =
             apis.Length > 0
                 ? [.. apis.Select(api => api.Library).Distinct()]
                 : [.. Libraries.Where(library => library.Server == server)];
-        var used = libraries.SelectMany(library => library.Services.Concat(library.Calls?.Receivers ?? []));
+        var used = libraries.SelectMany(library => library.Services.Concat(library.RemoteCalls?.ReceiverTypeNames ?? []));
         var constructed = libraries
             .SelectMany(library => library.Apis)
-            .Where(api => api is { Form: ApiForm.New, IsConnection: true })
+            .Where(api => api is { Form: ApiMemberKind.Constructor, CreatesConnection: true })
             .Select(api => api.Name);
-        var factories = apis.Where(api => api.Form == ApiForm.Static).Select(api => api.Receivers[0]);
+        var factories = apis.Where(api => api.Form == ApiMemberKind.StaticMethod).Select(api => api.ReceiverTypeNames[0]);
         var derived = libraries.SelectMany(library => library.DerivedClients);
         return [.. used.Concat(constructed).Concat(factories).Concat(derived).Distinct()];
     }
@@ -179,16 +187,16 @@ internal sealed class LibraryModels
             .Any(local => (id + ".").StartsWith(local + ".", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Returns true if a call on a type with this simple name still succeeds without its server, only slower.</summary>
-    public bool IsSpared(string type, string method) => Include(_degradingCalls, type, method);
+    public bool IsDegradingCall(string type, string method) => ContainsCall(_degradingCalls, type, method);
 
     /// <summary>Returns true if a call on a type with this simple name reports an outage in its result instead of throwing.</summary>
-    public bool ReturnsFailure(string type, string method) => Include(_errorResultCalls, type, method);
+    public bool ReturnsFailure(string type, string method) => ContainsCall(_errorResultCalls, type, method);
 
-    private static bool Include(ServerCalls[] all, string type, string method)
+    private static bool ContainsCall(ServerCalls[] all, string type, string method)
     {
         foreach (var calls in all)
         {
-            if (calls.Include(type, method))
+            if (calls.Contains(type, method))
             {
                 return true;
             }
@@ -210,14 +218,14 @@ internal sealed class LibraryModels
         {
             using var reader = new StreamReader(assembly.GetManifestResourceStream(name));
             var text = reader.ReadToEnd();
-            if (CatalogueFormat.Parse(text, errors) is { } root)
+            if (CatalogFormat.Parse(text, errors) is { } root)
             {
                 libraries.AddRange(LibraryReader.Read(root, text, errors));
             }
 
             if (errors is [var error, ..])
             {
-                throw new InvalidOperationException($"{name}({error.At.Line},{error.At.Column}): {error.Reason}.");
+                throw new InvalidOperationException($"{name}({error.Position.Line},{error.Position.Column}): {error.Reason}.");
             }
         }
 
@@ -229,7 +237,7 @@ internal sealed class LibraryModels
 
     private static Dictionary<string, ClientApi> IndexEnrichMethods(ClientApi[] clients) =>
         clients
-            .Where(api => api.IsNamed && api.Name.StartsWith("Add", StringComparison.Ordinal))
+            .Where(api => api.TakesConnectionOrServiceName && api.Name.StartsWith("Add", StringComparison.Ordinal))
             .Where(api => api.Name.EndsWith("DbContext", StringComparison.Ordinal))
             .GroupBy(api => "Enrich" + api.Name.Substring("Add".Length), StringComparer.Ordinal)
             .ToDictionary(g => g.Key, g => g.First(), StringComparer.Ordinal);
@@ -260,7 +268,7 @@ internal sealed class LibraryModels
         var calls = new List<ConnectCall>();
         foreach (var library in Libraries)
         {
-            foreach (var group in library.Opens)
+            foreach (var group in library.ConnectMethods)
             {
                 calls.AddRange(
                     group.Types.SelectMany(type => group.Names.Select(name => new ConnectCall(type, name, library.Server!)))

@@ -8,7 +8,7 @@ internal static class LibraryReader
     /// <param name="text">The text of the file.</param>
     /// <param name="errors">Receives each error with its position.</param>
     public static List<Library> Read(JsonValue root, string text, List<JsonError> errors) =>
-        CatalogueFormat.ReadModels(root, "libraries", errors, fields => ReadLibrary(fields, text));
+        CatalogFormat.ReadModels(root, "libraries", errors, fields => ReadLibrary(fields, text));
 
     /// <summary>Reads members that are written as <c>"Type.Member"</c>, as <c>{ "type": …, "name": … }</c>, or as an array of these.</summary>
     public static MemberGroup[] ReadMembers(JsonFields fields, string name)
@@ -30,7 +30,7 @@ internal static class LibraryReader
             }
             else
             {
-                fields.Report(
+                fields.ReportError(
                     $"a value of '{name}' must have the form 'Type.Member', or be an object with 'type' and 'name'",
                     item
                 );
@@ -47,7 +47,7 @@ internal static class LibraryReader
         {
             if (item is { Kind: JsonKind.String, Text.Length: > 0 } && !IsName(item.Text))
             {
-                fields.Report($"a value of '{name}' must be a C# name without type arguments or parameters", item);
+                fields.ReportError($"a value of '{name}' must be a C# name without type arguments or parameters", item);
             }
         }
 
@@ -77,7 +77,7 @@ internal static class LibraryReader
     {
         if (fields.GetItems(name).Count == 0)
         {
-            fields.Report($"'{name}' is required");
+            fields.ReportError($"'{name}' is required");
         }
 
         return ReadNames(fields, name);
@@ -91,38 +91,38 @@ internal static class LibraryReader
         fields.GetString("notes");
         var library = new Library
         {
-            Definition = text.Substring(fields.Value.At.Offset, fields.Value.Length),
+            Definition = text.Substring(fields.Value.Position.Offset, fields.Value.Length),
             Server = ReadServer(fields),
             Packages = fields.GetStrings("packages"),
             LocalPackages = fields.GetStrings("localPackages"),
             Namespaces = ReadNames(fields, "namespaces"),
-            Calls = ReadRemoteCalls(fields),
-            ReturningFailure = ReadCalls(fields, "errorResultCalls"),
-            Opens = ReadMembers(fields, "connectCalls"),
+            RemoteCalls = ReadRemoteCalls(fields),
+            ErrorResultCalls = ReadCalls(fields, "errorResultCalls"),
+            ConnectMethods = ReadMembers(fields, "connectCalls"),
             Exceptions = ReadNames(fields, "exceptions"),
             LocalMembers = ReadNames(fields, "localMembers"),
             BuilderMembers = ReadNames(fields, "builderMembers"),
-            ConnectionStates = ReadNames(fields, "connectionStateProperties"),
+            ConnectionStateProperties = ReadNames(fields, "connectionStateProperties"),
             FireAndForgetFlags = ReadNames(fields, "fireAndForgetFlags"),
             ContextCalls = ReadNames(fields, "contextCalls"),
             Messages = fields.GetObjects("messages", ReadMessageCall),
-            QuorumWords = fields.GetStrings("replicationNames"),
-            IsNeededAtStart = fields.GetBoolean("requiredAtStartup"),
+            ReplicationNames = fields.GetStrings("replicationNames"),
+            IsRequiredAtStartup = fields.GetBoolean("requiredAtStartup"),
             IsCachedAfterFirstUse = fields.GetBoolean("cachedAfterFirstUse"),
-            IsSpared = fields.GetBoolean("degradesOnOutage"),
-            Doubt = fields.GetString("unknownStrengthReason"),
+            DegradesOnOutage = fields.GetBoolean("degradesOnOutage"),
+            UnknownStrengthReason = fields.GetString("unknownStrengthReason"),
             Vendor = fields.GetObject("vendor", ReadVendor),
             Defaults = fields.GetObject("defaults", ReadDefaults),
-            UsedThrough = ReadNames(fields, "usageNames"),
+            UsageNames = ReadNames(fields, "usageNames"),
             Services = ReadNames(fields, "services"),
-            Askers = ReadNames(fields, "serviceConsumers"),
+            ServiceConsumers = ReadNames(fields, "serviceConsumers"),
             DerivedClients = ReadNames(fields, "derivedClients"),
             SharedConnections = fields.GetObjects("sharedConnections", ReadSharedConnection),
             HealthChecks = ReadNames(fields, "healthChecks"),
             ImplicitHealthCheck = fields.GetObject("implicitHealthCheck", ReadImplicitHealthCheck),
             Mediator = fields.GetObject("mediator", ReadMediator),
         };
-        library.Complete(
+        library.SetApisAndEntryPoints(
             ClientApiReader.Read(fields, library),
             fields.GetObjects("entryPoints", entryPoint => ReadEntryPoint(entryPoint, library))
         );
@@ -132,15 +132,15 @@ internal static class LibraryReader
 
     private static void Validate(JsonFields fields, Library library)
     {
-        var needsServer = library.Apis.Count > 0 || library.Opens.Length > 0 || library.HealthChecks.Length > 0;
+        var needsServer = library.Apis.Count > 0 || library.ConnectMethods.Length > 0 || library.HealthChecks.Length > 0;
         if (needsServer && fields.Get("server") is null)
         {
-            fields.Report("'server' is required for a library with clients, connect calls or health checks");
+            fields.ReportError("'server' is required for a library with clients, connect calls or health checks");
         }
 
-        if (library.Vendor is { Types.Length: > 0 } && library.Namespaces.Length == 0)
+        if (library.Vendor is { ClientTypeSuffixes.Length: > 0 } && library.Namespaces.Length == 0)
         {
-            fields.Report("'namespaces' is required for a vendor with 'clientSuffixes'");
+            fields.ReportError("'namespaces' is required for a vendor with 'clientSuffixes'");
         }
     }
 
@@ -156,10 +156,10 @@ internal static class LibraryReader
             return null;
         }
 
-        var server = Server.Named(name);
+        var server = Server.FindByName(name);
         if (server is null)
         {
-            fields.Report(
+            fields.ReportError(
                 $"'{name}' is not a built-in server. To declare a server, use an object with 'name' and 'kind'",
                 fields.Get("server")
             );
@@ -171,13 +171,13 @@ internal static class LibraryReader
     private static Server ReadNewServer(JsonFields fields)
     {
         var name = fields.GetRequiredString("name");
-        if (Server.Named(name) is { } builtIn)
+        if (Server.FindByName(name) is { } builtIn)
         {
-            fields.Report($"'{name}' is a built-in server. Write \"server\": \"{builtIn.Name}\"", fields.Get("name"));
+            fields.ReportError($"'{name}' is a built-in server. Write \"server\": \"{builtIn.Name}\"", fields.Get("name"));
         }
         else if (!name.All(char.IsLetterOrDigit))
         {
-            fields.Report("the name of a server must contain only letters and digits", fields.Get("name"));
+            fields.ReportError("the name of a server must contain only letters and digits", fields.Get("name"));
         }
 
         fields.Require("kind");
@@ -192,12 +192,12 @@ internal static class LibraryReader
         var degradingCalls = ReadCalls(fields, "degradingCalls");
         if (calls.Length + receiveCalls.Length > 0)
         {
-            return new ServerCalls(calls, receiveCalls) { Spared = degradingCalls };
+            return new ServerCalls(calls, receiveCalls) { DegradingCalls = degradingCalls };
         }
 
         if (degradingCalls is not null && fields.Get("remoteCalls") is null)
         {
-            fields.Report("'degradingCalls' requires 'remoteCalls'", fields.Get("degradingCalls"));
+            fields.ReportError("'degradingCalls' requires 'remoteCalls'", fields.Get("degradingCalls"));
         }
 
         return null;
@@ -219,7 +219,7 @@ internal static class LibraryReader
     private static Vendor ReadVendor(JsonFields fields) =>
         new(fields.GetRequiredString("name"), fields.GetRequiredString("host"), ReadNames(fields, "clientSuffixes"))
         {
-            ElsewhereType = fields.GetString("otherHostClient"),
+            OtherHostClientType = fields.GetString("otherHostClient"),
         };
 
     private static SdkDefaults ReadDefaults(JsonFields fields)
@@ -253,7 +253,7 @@ internal static class LibraryReader
         var attributes = ReadNames(fields, "attribute");
         if (baseTypes.Length + attributes.Length != 1)
         {
-            fields.Report("an entry point needs either one 'baseType' or one 'attribute'");
+            fields.ReportError("an entry point needs either one 'baseType' or one 'attribute'");
         }
 
         var methods = baseTypes.Length > 0 ? ReadRequiredNames(fields, "methods") : ReadNames(fields, "methods");

@@ -4,17 +4,17 @@ namespace Spof.Libraries;
 /// Describes the default retries and timeouts of a library when its server refuses connections, returns 503 or does not respond.
 /// The values were measured unless the source says otherwise, and other versions may differ.
 /// </summary>
-/// <param name="Seen">The library and the version that was measured, on Linux with .NET 10.</param>
+/// <param name="MeasuredVersion">The library and the version that was measured, on Linux with .NET 10.</param>
 /// <param name="Retries">The number of times that a request is retried.</param>
-/// <param name="ChangedBy">The identifiers with which code can override the defaults.</param>
-internal sealed record SdkDefaults(string Seen, int Retries, params string[] ChangedBy)
+/// <param name="OverridingNames">The identifiers with which code can override the defaults.</param>
+internal sealed record SdkDefaults(string MeasuredVersion, int Retries, params string[] OverridingNames)
 {
     /// <summary>The timeout of one attempt in seconds, infinite if there is none, or null if it has not been measured.</summary>
     public double? AttemptSeconds { get; init; }
 
     /// <summary>Returns true if no source file of the program mentions a name that can override the defaults.</summary>
-    public bool HoldIn(FactContext context, CancellationToken cancellationToken) =>
+    public bool AreInEffect(FactContext context, CancellationToken cancellationToken) =>
         !context
-            .Compilation.SyntaxTrees.Concat(context.Sources.Others.SelectMany(o => o.SyntaxTrees))
-            .Any(tree => Array.Exists(ChangedBy, word => TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(word)));
+            .Compilation.SyntaxTrees.Concat(context.Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees))
+            .Any(tree => Array.Exists(OverridingNames, word => FileWordFilter.Get(tree, cancellationToken).MayMention(word)));
 }

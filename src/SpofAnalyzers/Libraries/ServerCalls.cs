@@ -22,34 +22,34 @@ internal sealed class ServerCalls
     public ServerCalls(MemberGroup[] calls, MemberGroup[] receiveCalls)
     {
         _groups = [.. calls, .. receiveCalls];
-        Receivers = [.. _groups.SelectMany(group => group.SimpleTypes).Distinct()];
-        Names = [.. _groups.SelectMany(group => group.Names).Distinct()];
-        Fetches = [.. receiveCalls.SelectMany(group => group.Names)];
+        ReceiverTypeNames = [.. _groups.SelectMany(group => group.SimpleTypes).Distinct()];
+        MethodNames = [.. _groups.SelectMany(group => group.Names).Distinct()];
+        ReceiveMethodNames = [.. receiveCalls.SelectMany(group => group.Names)];
     }
 
     /// <summary>Simple names of the types that the calls are made on.</summary>
-    public string[] Receivers { get; }
+    public string[] ReceiverTypeNames { get; }
 
     /// <summary>
     /// The names of the methods that wait for messages or tasks. There is no fallback for a message that is not received, so catching
     /// their exceptions does not soften the dependency.
     /// </summary>
-    public string[] Fetches { get; }
+    public string[] ReceiveMethodNames { get; }
 
-    /// <summary>Names of all methods, including <see cref="Fetches"/>.</summary>
-    public string[] Names { get; }
+    /// <summary>Names of all methods, including <see cref="ReceiveMethodNames"/>.</summary>
+    public string[] MethodNames { get; }
 
     /// <summary>The calls that still succeed without the server, only slower. Null if there are none.</summary>
-    public ServerCalls? Spared { get; init; }
+    public ServerCalls? DegradingCalls { get; init; }
 
     /// <summary>Returns true if the method, called on a type with this simple name, requires the server.</summary>
-    public bool Include(string receiver, string name)
+    public bool Contains(string receiver, string name)
     {
         foreach (var group in _groups)
         {
             if (Array.IndexOf(group.SimpleTypes, receiver) >= 0 && Array.IndexOf(group.Names, name) >= 0)
             {
-                return Spared?.Include(receiver, name) != true;
+                return DegradingCalls?.Contains(receiver, name) != true;
             }
         }
 

@@ -4,16 +4,19 @@ namespace SpofAnalyzers.Resilience;
 internal static class BackgroundLoop
 {
     /// <summary>Returns the <c>ExecuteAsync</c> override that the type declares, or null if it inherits the method.</summary>
-    public static IMethodSymbol? Method(INamedTypeSymbol type) =>
+    public static IMethodSymbol? FindExecuteMethod(INamedTypeSymbol type) =>
         type.GetMembers("ExecuteAsync")
             .OfType<IMethodSymbol>()
             .FirstOrDefault(m => m is { IsOverride: true, Parameters: [{ Type.Name: "CancellationToken" }] });
 
     /// <summary>Returns the block body of <c>ExecuteAsync</c>, or null if there is none in source.</summary>
-    public static IBlockOperation? Body(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
-        Method(type) is { } method
-        && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken)
-            is IMethodBodyOperation { BlockBody: { } body }
+    public static IBlockOperation? FindExecuteBody(
+        INamedTypeSymbol type,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        FindExecuteMethod(type) is { } method
+        && SourceOperations.Get(context).GetMethodBody(method, cancellationToken) is IMethodBodyOperation { BlockBody: { } body }
             ? body
             : null;
 }

@@ -7,27 +7,27 @@ namespace SpofAnalyzers.Resilience;
 internal sealed class BuilderChain
 {
     private readonly FactContext _context;
-    private readonly SourceBodies _sources;
+    private readonly SourceOperations _sources;
     private readonly CancellationToken _cancellationToken;
     private readonly FlowWalk _walk = new();
     private readonly HashSet<IOperation> _seen = [];
-    private readonly List<BuilderMember> _members = [];
+    private readonly List<BuilderCall> _calls = [];
 
     /// <summary>The call of the outermost wrapper method that is being followed, or null outside wrappers.</summary>
     private IInvocationOperation? _wrapper;
 
     /// <summary>The calls of the methods that returned the builder, innermost first.</summary>
-    private ImmutableArray<IInvocationOperation> _exits = ImmutableArray<IInvocationOperation>.Empty;
+    private ImmutableArray<IInvocationOperation> _returningCalls = ImmutableArray<IInvocationOperation>.Empty;
 
     private BuilderChain(FactContext context, CancellationToken cancellationToken)
     {
         _context = context;
-        _sources = SourceBodies.BodiesInCompilation(context);
+        _sources = SourceOperations.Get(context);
         _cancellationToken = cancellationToken;
     }
 
     /// <summary>Returns the calls that receive the builder, in source order.</summary>
-    public static IReadOnlyList<BuilderMember> Members(
+    public static IReadOnlyList<BuilderCall> FindCalls(
         IOperation builder,
         FactContext context,
         CancellationToken cancellationToken
@@ -35,11 +35,11 @@ internal sealed class BuilderChain
     {
         var chain = new BuilderChain(context, cancellationToken);
         chain.Follow(builder);
-        return chain._members;
+        return chain._calls;
     }
 
     /// <summary>Returns the calls that receive a builder parameter, such as that of a lambda or an extension method.</summary>
-    public static IReadOnlyList<BuilderMember> Members(
+    public static IReadOnlyList<BuilderCall> FindCalls(
         IParameterSymbol builder,
         IOperation body,
         FactContext context,
@@ -48,7 +48,7 @@ internal sealed class BuilderChain
     {
         var chain = new BuilderChain(context, cancellationToken);
         chain.FollowParameter(builder, body);
-        return chain._members;
+        return chain._calls;
     }
 
     private void Follow(IOperation builder)
@@ -58,13 +58,13 @@ internal sealed class BuilderChain
             return;
         }
 
-        switch (builder.User())
+        switch (builder.GetParentSkippingConversions())
         {
             case IArgumentOperation { Parent: IInvocationOperation member } argument:
-                Receive(member, argument.Parameter);
+                VisitReceivingCall(member, argument.Parameter);
                 break;
             case IInvocationOperation member:
-                Receive(member, member.TargetMethod.Extended());
+                VisitReceivingCall(member, member.TargetMethod.GetReceiverParameter());
                 break;
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation variable }:
                 FollowLocal(variable.Symbol, builder);
@@ -73,32 +73,32 @@ internal sealed class BuilderChain
                 FollowLocal(local.Local, builder);
                 break;
             case IReturnOperation:
-                FollowOut(builder);
+                FollowReturnToCallers(builder);
                 break;
         }
     }
 
-    private void Receive(IInvocationOperation member, IParameterSymbol? parameter)
+    private void VisitReceivingCall(IInvocationOperation call, IParameterSymbol? parameter)
     {
-        if (!_seen.Add(member))
+        if (!_seen.Add(call))
         {
             return;
         }
 
-        var body = _sources.BodyOfMethod(member.TargetMethod, _cancellationToken);
-        _members.Add(new(member, body is not null, _wrapper ?? member, _exits));
+        var body = _sources.GetMethodBody(call.TargetMethod, _cancellationToken);
+        _calls.Add(new(call, body is not null, _wrapper ?? call, _returningCalls));
         if (body is not null && parameter is not null)
         {
             var outer = _wrapper;
-            _wrapper ??= member;
-            Cross(member, () => FollowParameter(parameter.OriginalDefinition, body));
+            _wrapper ??= call;
+            FollowAcrossCall(call, () => FollowParameter(parameter.OriginalDefinition, body));
             _wrapper = outer;
         }
 
-        if (IsBuilder(member.Type))
+        if (IsBuilder(call.Type))
         {
-            _seen.Remove(member);
-            Follow(member);
+            _seen.Remove(call);
+            Follow(call);
         }
     }
 
@@ -106,7 +106,7 @@ internal sealed class BuilderChain
     {
         foreach (var use in body.Descendants().OfType<IParameterReferenceOperation>().ToList())
         {
-            if (SymbolsAcross.Comparer.Equals(use.Parameter, parameter))
+            if (CrossCompilationSymbolComparer.Instance.Equals(use.Parameter, parameter))
             {
                 Follow(use);
             }
@@ -122,7 +122,7 @@ internal sealed class BuilderChain
     }
 
     /// <summary>Follows the builder into or out of a method. At the limit of the walk, records the call as cut short.</summary>
-    private void Cross(IInvocationOperation call, Action follow)
+    private void FollowAcrossCall(IInvocationOperation call, Action follow)
     {
         var isFollowed = _walk.Follow(
             () =>
@@ -134,16 +134,16 @@ internal sealed class BuilderChain
         );
         if (!isFollowed)
         {
-            _members.Add(new(call, IsReadable: false, _wrapper ?? call, _exits) { IsCutShort = true });
+            _calls.Add(new(call, HasSourceBody: false, _wrapper ?? call, _returningCalls) { IsCutShort = true });
         }
     }
 
-    private void FollowOut(IOperation builder)
+    private void FollowReturnToCallers(IOperation builder)
     {
         // The result of a wrapper belongs only to the call that was followed into it, not to the calls for other clients.
         if (
             _wrapper is not null
-            || _sources.EnclosingMethod(builder, _cancellationToken) is not { } method
+            || _sources.GetEnclosingMethod(builder, _cancellationToken) is not { } method
             || !IsBuilder(method.ReturnType)
         )
         {
@@ -152,10 +152,10 @@ internal sealed class BuilderChain
 
         foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken))
         {
-            var inner = _exits;
-            _exits = inner.Add(call);
-            Cross(call, () => Follow(call));
-            _exits = inner;
+            var inner = _returningCalls;
+            _returningCalls = inner.Add(call);
+            FollowAcrossCall(call, () => Follow(call));
+            _returningCalls = inner;
         }
     }
 
@@ -171,14 +171,14 @@ internal sealed class BuilderChain
 
 /// <summary>Represents a call that receives a client builder.</summary>
 /// <param name="Call">The call.</param>
-/// <param name="IsReadable">True if the body of the called method is in source and is also followed.</param>
-/// <param name="Entry">The call in the setup code of this client: the call itself, or the wrapper call that leads to it.</param>
-/// <param name="Exits">The calls of the methods that returned the builder on the way to this call, innermost first.</param>
-internal readonly record struct BuilderMember(
+/// <param name="HasSourceBody">True if the body of the called method is in source and is also followed.</param>
+/// <param name="SetupCall">The call in the setup code of this client: the call itself, or the wrapper call that leads to it.</param>
+/// <param name="ReturningCalls">The calls of the methods that returned the builder on the way to this call, innermost first.</param>
+internal readonly record struct BuilderCall(
     IInvocationOperation Call,
-    bool IsReadable,
-    IInvocationOperation Entry,
-    ImmutableArray<IInvocationOperation> Exits
+    bool HasSourceBody,
+    IInvocationOperation SetupCall,
+    ImmutableArray<IInvocationOperation> ReturningCalls
 )
 {
     /// <summary>True if the builder was not followed beyond this call.</summary>

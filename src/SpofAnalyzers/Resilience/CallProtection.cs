@@ -7,36 +7,36 @@ namespace SpofAnalyzers.Resilience;
 internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, ResilienceFact? Pipeline)
 {
     /// <summary>The try statements whose catch clauses an exception of the call reaches, innermost first.</summary>
-    public IReadOnlyList<ITryOperation> Attempts { get; init; } = [];
+    public IReadOnlyList<ITryOperation> EnclosingTryStatements { get; init; } = [];
 
     /// <summary>The try statements whose catch clauses contain the call, innermost first. It runs only after they have failed.</summary>
-    public IReadOnlyList<ITryOperation> Failed { get; init; } = [];
+    public IReadOnlyList<ITryOperation> FailedTryStatements { get; init; } = [];
 
-    /// <inheritdoc cref="FailedCall.Result"/>
-    public Value? Answer { get; init; }
+    /// <inheritdoc cref="FailedCallResult.FallbackResult"/>
+    public Value? FailureResult { get; init; }
 
     /// <summary>True if the call is retried, or runs in a pipeline that is not known to be empty.</summary>
-    public bool IsPiped => IsRetried || Pipeline is { IsPresentOrUnknown: true };
+    public bool HasRetryOrPipeline => IsRetried || Pipeline is { IsPresentOrUnknown: true };
 
     /// <summary>True if the pipeline has, or may have, a timeout. A retry does not count, because the first attempt can hang.</summary>
-    public bool IsLimited => Pipeline is { IsPresentOrUnknown: true, HasTimeout: not false };
+    public bool MayHaveTimeout => Pipeline is { IsPresentOrUnknown: true, HasTimeout: not false };
 
-    public static CallProtection ProtectionOfCall(IOperation call, FactContext context, CancellationToken cancellationToken) =>
-        ProtectionOfCall(call, Failure.Usual, context, cancellationToken);
+    public static CallProtection Analyze(IOperation call, FactContext context, CancellationToken cancellationToken) =>
+        Analyze(call, CallFailureMode.HttpClientErrors, context, cancellationToken);
 
-    public static CallProtection ProtectionOfCall(
+    public static CallProtection Analyze(
         IOperation call,
-        Failure failure,
+        CallFailureMode failure,
         FactContext context,
         CancellationToken cancellationToken
-    ) => ProtectionOfCall(call, failure, context, new FlowWalk(), cancellationToken);
+    ) => Analyze(call, failure, context, new FlowWalk(), cancellationToken);
 
     /// <summary>Returns the outcome of a call that needs a database, cache or broker. Only the handlers of its own function count.</summary>
     public static CallOutcome GetOutcomeOfServerCall(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         LocalExceptionFlow.GetTryStatements(call).Any()
             ? LocalExceptionFlow
                 .Get(context)
-                .Throw(call, Failure.GetForServerCall(call, context).Exceptions, cancellationToken)
+                .AnalyzeException(call, CallFailureMode.GetForServerCall(call, context).Exceptions, cancellationToken)
                 .Outcome
             : CallOutcome.Propagates;
 
@@ -44,15 +44,15 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     public static bool MayBeHandled(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         GetOutcomeOfServerCall(call, context, cancellationToken) is CallOutcome.Substitutes or CallOutcome.Unknown;
 
-    private static CallProtection ProtectionOfCall(
+    private static CallProtection Analyze(
         IOperation call,
-        Failure failure,
+        CallFailureMode failure,
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
-        var outcome = IsForgotten(call) ? CallOutcome.Substitutes : CallOutcome.Propagates;
+        var outcome = IsFireAndForget(call) ? CallOutcome.Substitutes : CallOutcome.Propagates;
         var isRetried = false;
         bool isRepeated;
         var attempts = new List<ITryOperation>();
@@ -71,41 +71,41 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 case ILoopOperation loop when isRepeated && !VisitsEveryItem(loop):
                     isRetried = true;
                     break;
-                case IForLoopOperation { Condition: not null } counted when counted.Pauses():
+                case IForLoopOperation { Condition: not null } counted when counted.HasDelay():
                     isRetried = true;
                     break;
                 case IAnonymousFunctionOperation function:
-                    if (function.ReceivingCall() is not { } executor)
+                    if (function.GetReceivingCall() is not { } executor)
                     {
-                        return Result();
+                        return CreateResult();
                     }
 
                     var added = ReadExecutor(executor, failure, context, walk, cancellationToken);
                     if (added is not null)
                     {
-                        pipeline = pipeline is null ? added : added.And(pipeline);
+                        pipeline = pipeline is null ? added : added.CombineNested(pipeline);
                         outcome = added.HasFallback == true ? CallOutcome.Substitutes : outcome;
                     }
 
-                    if (IsForgotten(executor) && (added is not null || StartsTask(executor.TargetMethod)))
+                    if (IsFireAndForget(executor) && (added is not null || StartsTask(executor.TargetMethod)))
                     {
                         outcome = CallOutcome.Substitutes;
                     }
 
-                    if (added is null && !RunsHere(executor))
+                    if (added is null && !RunsLambdaInline(executor))
                     {
-                        return Result();
+                        return CreateResult();
                     }
 
                     ApplyHandlers(executor);
                     parent = executor;
                     break;
                 case ILocalFunctionOperation:
-                    return Result();
+                    return CreateResult();
             }
         }
 
-        return Result();
+        return CreateResult();
 
         void ApplyHandlers(IOperation site)
         {
@@ -115,7 +115,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 return;
             }
 
-            var result = LocalExceptionFlow.Get(context).Throw(site, failure.Exceptions, cancellationToken);
+            var result = LocalExceptionFlow.Get(context).AnalyzeException(site, failure.Exceptions, cancellationToken);
             var statements = LocalExceptionFlow.GetTryStatements(site).ToList();
             var isSettled = result is { Outcome: CallOutcome.Substitutes, Handlers: [_, ..] };
             attempts.AddRange(
@@ -128,7 +128,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             }
 
             isRepeated = result.IsRepeated;
-            answer = result.Result;
+            answer = result.FallbackResult;
             if (
                 result.Outcome == CallOutcome.Substitutes
                 || (result.Outcome != CallOutcome.Propagates && outcome != CallOutcome.Unknown)
@@ -138,35 +138,37 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             }
         }
 
-        CallProtection Result() =>
+        CallProtection CreateResult() =>
             new(outcome, isRetried, pipeline)
             {
-                Attempts = attempts,
-                Failed = failed,
-                Answer = answer,
+                EnclosingTryStatements = attempts,
+                FailedTryStatements = failed,
+                FailureResult = answer,
             };
     }
 
     /// <summary>Returns true for a <c>foreach</c> loop without an early exit. Such a loop processes items and does not retry.</summary>
     private static bool VisitsEveryItem(ILoopOperation loop) =>
         loop is IForEachLoopOperation
-        && !loop.Body.InThisFunction().Any(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
+        && !loop
+            .Body.GetOperationsInSameFunction()
+            .Any(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
 
     /// <summary>Returns true if the lambda completes before the statement does. An endpoint or a registration runs it later.</summary>
-    private static bool RunsHere(IInvocationOperation executor) =>
+    private static bool RunsLambdaInline(IInvocationOperation executor) =>
         IsTask(executor.Type)
-            ? Waits(executor)
+            ? IsAwaitedOrSynchronous(executor)
             : executor.TargetMethod.ContainingType is { ContainingNamespace.Name: "Linq" } type && type.IsInNamespace("System");
 
     /// <summary>Returns true if a failure surfaces at the call, because the call is awaited, blocked on or synchronous.</summary>
-    private static bool Waits(IOperation call)
+    private static bool IsAwaitedOrSynchronous(IOperation call)
     {
         if (!IsTask(call.Type))
         {
             return true;
         }
 
-        for (IOperation? user = call.User(); user is not null; user = user.User())
+        for (IOperation? user = call.GetParentSkippingConversions(); user is not null; user = user.GetParentSkippingConversions())
         {
             switch (user)
             {
@@ -190,12 +192,12 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     }
 
     /// <summary>Returns true for a task that is never awaited: it is discarded, or the call is a statement of its own.</summary>
-    private static bool IsForgotten(IOperation call) =>
+    private static bool IsFireAndForget(IOperation call) =>
         IsTask(call.Type)
-        && call.User() switch
+        && call.GetParentSkippingConversions() switch
         {
             ISimpleAssignmentOperation { Target: IDiscardOperation } => true,
-            IExpressionStatementOperation => !IsArrowBody(call),
+            IExpressionStatementOperation => !IsExpressionBody(call),
             _ => false,
         };
 
@@ -203,7 +205,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         method is { Name: "Run", ContainingType.Name: "Task" } or { Name: "StartNew", ContainingType.Name: "TaskFactory" }
         && method.ContainingType.IsInNamespace("System");
 
-    private static bool IsArrowBody(IOperation call) =>
+    private static bool IsExpressionBody(IOperation call) =>
         call.Syntax.Parent
             is Microsoft.CodeAnalysis.CSharp.Syntax.LambdaExpressionSyntax
                 or Microsoft.CodeAnalysis.CSharp.Syntax.ArrowExpressionClauseSyntax;
@@ -215,7 +217,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     /// <summary>Returns the resilience that an invocation adds to the delegate that it receives, or null if none is visible.</summary>
     private static ResilienceFact? ReadExecutor(
         IInvocationOperation executor,
-        Failure failure,
+        CallFailureMode failure,
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
@@ -225,36 +227,39 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         var type = method.ContainingType;
         if (type.IsInNamespace("Polly") && method.Name.StartsWith("Execute", StringComparison.Ordinal))
         {
-            return executor.Receiver() is { } policy
+            return executor.GetReceiver() is { } policy
                 ? PolicyReader.Read(policy, context, cancellationToken)
-                : ResilienceCombination.Unreadable(executor.Syntax.GetLocation());
+                : ResilienceCombination.CreateUnknown(executor.Syntax.GetLocation());
         }
 
-        if (SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is not { } body)
+        if (SourceOperations.Get(context).GetMethodBody(method, cancellationToken) is not { } body)
         {
             // An abstraction that is declared in source can have any implementation, and FusionCache can return stale values.
-            var isOpen =
+            var mayAddResilience =
                 !type.DeclaringSyntaxReferences.IsEmpty
                 || type.IsInNamespace("ZiggyCreatures")
                 || context.Options.ResilienceMethods.Contains(method.Name)
-                || ((ResilienceNames.Speaks(method.Name) || ResilienceNames.Speaks(type.Name)) && !IsRouting(type));
-            return isOpen ? ResilienceCombination.Unreadable(executor.Syntax.GetLocation()) : null;
+                || (
+                    (ResilienceNames.SuggestsResilience(method.Name) || ResilienceNames.SuggestsResilience(type.Name))
+                    && !IsUnrelatedFrameworkType(type)
+                );
+            return mayAddResilience ? ResilienceCombination.CreateUnknown(executor.Syntax.GetLocation()) : null;
         }
 
         return walk.Follow(
             () => ReadWrapper(body, failure, context, walk, cancellationToken),
-            ResilienceCombination.Unreadable(executor.Syntax.GetLocation())
+            ResilienceCombination.CreateUnknown(executor.Syntax.GetLocation())
         );
     }
 
     /// <summary>Returns true for framework types, such as routing and authorization, where "policy" and "fallback" mean other things.</summary>
-    private static bool IsRouting(ITypeSymbol type) =>
+    private static bool IsUnrelatedFrameworkType(ITypeSymbol type) =>
         type.IsInNamespace("Microsoft") && !type.Name.StartsWith("Resilien", StringComparison.Ordinal);
 
     /// <summary>Returns the resilience that a method in source puts around its delegate parameter, or null if it adds none.</summary>
     private static ResilienceFact? ReadWrapper(
         IOperation body,
-        Failure failure,
+        CallFailureMode failure,
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
@@ -264,16 +269,16 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         {
             var runsDelegate =
                 call.TargetMethod.MethodKind == MethodKind.DelegateInvoke
-                && call.Instance?.Core() is IParameterReferenceOperation;
-            var handsOn = call.Arguments.Any(a =>
-                a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
+                && call.Instance?.UnwrapConversionsAndAwaits() is IParameterReferenceOperation;
+            var forwardsDelegate = call.Arguments.Any(a =>
+                a.Value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
             );
             CallProtection around;
             if (runsDelegate)
             {
-                around = ProtectionOfCall(call, failure, context, walk, cancellationToken);
+                around = Analyze(call, failure, context, walk, cancellationToken);
             }
-            else if (handsOn && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed)
+            else if (forwardsDelegate && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed)
             {
                 around = new CallProtection(CallOutcome.Propagates, false, executed);
             }
@@ -285,15 +290,15 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             var sum = around.Pipeline;
             if (around.IsRetried)
             {
-                sum = (sum ?? ResilienceFact.Nothing).And(
-                    (ResilienceCombination.Present with { HasRetry = true }).At(call.Syntax.GetLocation())
+                sum = (sum ?? ResilienceFact.None).CombineNested(
+                    (ResilienceCombination.OtherStrategy with { HasRetry = true }).WithLocation(call.Syntax.GetLocation())
                 );
             }
 
             if (around.Outcome == CallOutcome.Substitutes)
             {
-                sum = (sum ?? ResilienceFact.Nothing).And(
-                    (ResilienceCombination.Present with { HasFallback = true }).At(call.Syntax.GetLocation())
+                sum = (sum ?? ResilienceFact.None).CombineNested(
+                    (ResilienceCombination.OtherStrategy with { HasFallback = true }).WithLocation(call.Syntax.GetLocation())
                 );
             }
 

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>Represents the effect of one call in a builder chain on the resilience of an HTTP client.</summary>
-/// <param name="Adds">The resilience that the call adds, or null if it adds none.</param>
-/// <param name="RemovesAll">True for <c>RemoveAllResilienceHandlers</c>, which also removes the handlers of the defaults.</param>
-internal readonly record struct ChainResilience(ResilienceFact? Adds, bool RemovesAll)
+/// <param name="AddedResilience">The resilience that the call adds, or null if it adds none.</param>
+/// <param name="RemovesAllHandlers">True for <c>RemoveAllResilienceHandlers</c>, which also removes the handlers of the defaults.</param>
+internal readonly record struct ChainResilience(ResilienceFact? AddedResilience, bool RemovesAllHandlers)
 {
     private const string ResilienceExtensions = "Microsoft.Extensions.DependencyInjection.ResilienceHttpClientBuilderExtensions";
     private const string PollyExtensions = "Microsoft.Extensions.DependencyInjection.PollyHttpClientBuilderExtensions";
@@ -23,39 +23,39 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
     {
         var method = member.TargetMethod;
         var type = method.ContainingType;
-        if (context.Is(type, ResilienceExtensions))
+        if (context.IsType(type, ResilienceExtensions))
         {
-            return FromResilienceExtensions(member, context, cancellationToken);
+            return ReadResilienceExtensionCall(member, context, cancellationToken);
         }
 
-        if (context.Is(type, PollyExtensions))
+        if (context.IsType(type, PollyExtensions))
         {
-            return new(FromPollyExtensions(member, context, cancellationToken), false);
+            return new(ReadPollyExtensionCall(member, context, cancellationToken), false);
         }
 
-        if (context.Is(type, BuilderExtensions))
+        if (context.IsType(type, BuilderExtensions))
         {
-            return new(FromBuilderExtensions(member, context, cancellationToken), false);
+            return new(ReadMessageHandlerCall(member, context, cancellationToken), false);
         }
 
         // Calls that are chained to a standard handler only configure that handler.
         var configures =
             type.IsInNamespace("Microsoft")
-            && member.Receiver()?.Type is { Name: var builder }
+            && member.GetReceiver()?.Type is { Name: var builder }
             && builder != "IHttpClientBuilder";
         var isNamed =
             context.Options.ResilienceMethods.Contains(method.Name)
-            || (!isReadable && !configures && ResilienceNames.Speaks(method.Name));
-        return isNamed ? new(ResilienceCombination.Unreadable(member.Syntax.GetLocation()), false) : default;
+            || (!isReadable && !configures && ResilienceNames.SuggestsResilience(method.Name));
+        return isNamed ? new(ResilienceCombination.CreateUnknown(member.Syntax.GetLocation()), false) : default;
     }
 
     /// <summary>Returns the effect of a call in a builder chain. The effect is unknown if the chain was cut short.</summary>
-    public static ChainResilience Read(BuilderMember member, FactContext context, CancellationToken cancellationToken) =>
+    public static ChainResilience Read(BuilderCall member, FactContext context, CancellationToken cancellationToken) =>
         member.IsCutShort
-            ? new(ResilienceCombination.Unreadable(member.Call.Syntax.GetLocation()), false)
-            : Read(member.Call, member.IsReadable, context, cancellationToken);
+            ? new(ResilienceCombination.CreateUnknown(member.Call.Syntax.GetLocation()), false)
+            : Read(member.Call, member.HasSourceBody, context, cancellationToken);
 
-    private static ChainResilience FromResilienceExtensions(
+    private static ChainResilience ReadResilienceExtensionCall(
         IInvocationOperation member,
         FactContext context,
         CancellationToken cancellationToken
@@ -65,14 +65,15 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         return member.TargetMethod.Name switch
         {
             "AddStandardResilienceHandler" => new(
-                Configured(ResilienceCombination.StandardHandler, member, context, cancellationToken).At(here),
+                ApplyConfiguration(ResilienceCombination.StandardHandler, member, context, cancellationToken).WithLocation(here),
                 false
             ),
             "AddStandardHedgingHandler" => new(
-                Configured(ResilienceCombination.StandardHedgingHandler, member, context, cancellationToken).At(here),
+                ApplyConfiguration(ResilienceCombination.StandardHedgingHandler, member, context, cancellationToken)
+                    .WithLocation(here),
                 false
             ),
-            "AddResilienceHandler" when member.Arguments.Argument("configure") is { } configure => new(
+            "AddResilienceHandler" when member.Arguments.FindArgument("configure") is { } configure => new(
                 PipelineReader.ReadDelegate(configure, context, cancellationToken),
                 false
             ),
@@ -82,7 +83,7 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
     }
 
     /// <summary>Returns the defaults of a standard handler, overridden by its configuration section and options delegates.</summary>
-    private static ResilienceFact Configured(
+    private static ResilienceFact ApplyConfiguration(
         ResilienceFact standard,
         IInvocationOperation member,
         FactContext context,
@@ -93,35 +94,35 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         IOperation? link = member;
         while (
             link is IInvocationOperation invocation
-            && (link == member || invocation.TargetMethod.Name is "Configure" or RetryBudgets.Switch)
+            && (link == member || invocation.TargetMethod.Name is "Configure" or RetryBudgets.EnablingMethodName)
         )
         {
-            if (invocation.TargetMethod.Name == RetryBudgets.Switch)
+            if (invocation.TargetMethod.Name == RetryBudgets.EnablingMethodName)
             {
                 result = result with { RetryRatio = result.RetryRatio ?? RetryBudgets.DefaultRatio };
             }
 
-            if (invocation.Arguments.Argument("section") is { } section)
+            if (invocation.Arguments.FindArgument("section") is { } section)
             {
                 result = result with
                 {
-                    Retries = (int?)RetryBudgets.Number(section, "Retry:MaxRetryAttempts", context, cancellationToken),
-                    RetryRatio = RetryBudgets.InSection(section, context, cancellationToken) ?? result.RetryRatio,
+                    Retries = (int?)
+                        RetryBudgets.GetConfiguredNumber(section, "Retry:MaxRetryAttempts", context, cancellationToken),
+                    RetryRatio = RetryBudgets.GetRatioFromSection(section, context, cancellationToken) ?? result.RetryRatio,
                     TimeoutSeconds = null,
-                    LimitSeconds = null,
+                    TotalTimeoutSeconds = null,
                 };
             }
 
-            var options = invocation.Arguments.Argument("configure");
-            if (
-                options is not null
-                && SourceBodies.BodiesInCompilation(context).OfDelegate(options, cancellationToken) is { } body
-            )
+            var options = invocation.Arguments.FindArgument("configure");
+            if (options is not null && SourceOperations.Get(context).GetDelegateBody(options, cancellationToken) is { } body)
             {
-                result = Corrected(result, body);
+                result = ApplyOptionsDelegate(result, body);
             }
 
-            link = link.User() is IArgumentOperation { Parent: IInvocationOperation next } ? next : link.User();
+            link = link.GetParentSkippingConversions() is IArgumentOperation { Parent: IInvocationOperation next }
+                ? next
+                : link.GetParentSkippingConversions();
         }
 
         return result.RetryRatio == 0
@@ -129,30 +130,30 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
             {
                 HasRetry = false,
                 Retries = null,
-                LimitSeconds = result.TimeoutSeconds,
+                TotalTimeoutSeconds = result.TimeoutSeconds,
             }
             : result;
     }
 
-    private static ResilienceFact Corrected(ResilienceFact standard, IOperation options)
+    private static ResilienceFact ApplyOptionsDelegate(ResilienceFact standard, IOperation options)
     {
         var result = standard with
         {
-            RetryRatio = RetryBudgets.InCode(options) ?? standard.RetryRatio,
-            SparesUnsafe =
-                standard.SparesUnsafe
+            RetryRatio = RetryBudgets.GetRatioFromSetupCode(options) ?? standard.RetryRatio,
+            SkipsUnsafeMethods =
+                standard.SkipsUnsafeMethods
                 || options
                     .Descendants()
                     .OfType<IInvocationOperation>()
                     .Any(i => i.TargetMethod.Name == "DisableForUnsafeHttpMethods"),
         };
-        foreach (var retries in options.AssignmentsTo("MaxRetryAttempts"))
+        foreach (var retries in options.FindPropertyAssignments("MaxRetryAttempts"))
         {
-            result = result with { Retries = retries.Value.ConstantNumber() };
+            result = result with { Retries = retries.Value.GetConstantInt32() };
         }
 
-        var total = standard.LimitSeconds;
-        foreach (var timeout in options.AssignmentsTo("Timeout"))
+        var total = standard.TotalTimeoutSeconds;
+        foreach (var timeout in options.FindPropertyAssignments("Timeout"))
         {
             switch (timeout.Target)
             {
@@ -160,13 +161,13 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
                 {
                     Instance: IPropertyReferenceOperation { Property.Name: "AttemptTimeout" or "Timeout" }
                 }:
-                    result = result with { TimeoutSeconds = timeout.Value.Seconds() };
+                    result = result with { TimeoutSeconds = timeout.Value.GetConstantSeconds() };
                     break;
                 case IPropertyReferenceOperation
                 {
                     Instance: IPropertyReferenceOperation { Property.Name: "TotalRequestTimeout" }
                 }:
-                    total = timeout.Value.Seconds();
+                    total = timeout.Value.GetConstantSeconds();
                     break;
             }
         }
@@ -174,14 +175,14 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         // The total time of a hedging handler is unknown, because the options can also change the hedging delay.
         return result with
         {
-            LimitSeconds =
+            TotalTimeoutSeconds =
                 result.HasHedging != true && total is { } limit && (result.Retries + 1) * result.TimeoutSeconds is { } repeated
                     ? Math.Min(limit, repeated)
                     : null,
         };
     }
 
-    private static ResilienceFact? FromPollyExtensions(
+    private static ResilienceFact? ReadPollyExtensionCall(
         IInvocationOperation member,
         FactContext context,
         CancellationToken cancellationToken
@@ -194,13 +195,13 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
                 var policy = member.Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0 })?.Value;
                 return policy is null ? null : PolicyReader.ReadReturned(policy, context, cancellationToken);
             case "AddPolicyHandlerFromRegistry":
-                return ResilienceCombination.Unreadable(member.Syntax.GetLocation());
+                return ResilienceCombination.CreateUnknown(member.Syntax.GetLocation());
             default:
                 return null;
         }
     }
 
-    private static ResilienceFact? FromBuilderExtensions(
+    private static ResilienceFact? ReadMessageHandlerCall(
         IInvocationOperation member,
         FactContext context,
         CancellationToken cancellationToken
@@ -226,18 +227,18 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
             return null;
         }
 
-        if (SourceBodies.BodiesInCompilation(context).OfDelegate(function, cancellationToken) is not { } body)
+        if (SourceOperations.Get(context).GetDelegateBody(function, cancellationToken) is not { } body)
         {
-            return ResilienceCombination.Unreadable(function.Syntax.GetLocation());
+            return ResilienceCombination.CreateUnknown(function.Syntax.GetLocation());
         }
 
-        return SourceBodies.Returned(body).Any()
+        return SourceOperations.GetReturnedValues(body).Any()
             ? HandlerReader.ReadReturned(function, context, cancellationToken)
             : body.Descendants()
                 .OfType<IObjectCreationOperation>()
                 .Where(c => context.IsOrInherits(c.Type, "System.Net.Http.DelegatingHandler"))
-                .Aggregate(ResilienceFact.Nothing, (sum, handler) =>
-                    sum.And(HandlerReader.Read(handler, context, cancellationToken))
+                .Aggregate(ResilienceFact.None, (sum, handler) =>
+                    sum.CombineNested(HandlerReader.Read(handler, context, cancellationToken))
                 );
     }
 }

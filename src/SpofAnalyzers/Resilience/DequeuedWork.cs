@@ -8,27 +8,27 @@ namespace SpofAnalyzers.Resilience;
 /// </summary>
 internal static class DequeuedWork
 {
-    private static readonly string[] MessageHandlers = [.. MessageConsumers.Interfaces, "ICapSubscribe"];
+    private static readonly string[] MessageHandlerInterfaces = [.. MessageConsumers.Interfaces, "ICapSubscribe"];
 
     /// <summary>Returns true if a failure of the call drops the current work item, and the code does not show whether that matters.</summary>
     public static bool IsSkipped(IOperation call, ICatchClauseOperation handler) =>
         handler.Parent is ITryOperation attempt
         && !handler.Handler.HasAwait()
-        && !LeavesAnything(attempt.Body)
+        && !ProducesResult(attempt.Body)
         && IsLastStepOfWork(attempt, call);
 
     /// <summary>
     /// Returns true if the body returns a value or assigns outside its own locals. After a failure, an older value or one from the
     /// catch clause then serves as the fallback.
     /// </summary>
-    private static bool LeavesAnything(IBlockOperation body) =>
-        body.InThisFunction()
+    private static bool ProducesResult(IBlockOperation body) =>
+        body.GetOperationsInSameFunction()
             .Any(o =>
                 o switch
                 {
                     IReturnOperation { ReturnedValue: not null } => true,
                     IAssignmentOperation { Target: var target } => !(
-                        target.Core() is ILocalReferenceOperation { Local: var local }
+                        target.UnwrapConversionsAndAwaits() is ILocalReferenceOperation { Local: var local }
                         && local.DeclaringSyntaxReferences.Any(r => body.Syntax.Span.Contains(r.Span))
                     ),
                     _ => false,
@@ -41,35 +41,36 @@ internal static class DequeuedWork
         {
             switch (parent)
             {
-                case IBlockOperation block when block.Operations.Skip(block.Operations.IndexOf(at) + 1).Any(Goes):
+                case IBlockOperation block when block.Operations.Skip(block.Operations.IndexOf(at) + 1).Any(ContinuesProcessing):
                     return false;
-                case ILoopOperation loop when loop.InThisFunction().Any(o => Takes(o) && o != call):
+                case ILoopOperation loop when loop.GetOperationsInSameFunction().Any(o => IsDequeueCall(o) && o != call):
                     return true;
                 case IAnonymousFunctionOperation or ILocalFunctionOperation:
                     return false;
             }
         }
 
-        return attempt.EnclosingSymbol()?.ContainingType?.AllInterfaces.Any(i => Array.IndexOf(MessageHandlers, i.Name) >= 0)
-            == true;
+        return attempt
+                .GetEnclosingSymbol()
+                ?.ContainingType?.AllInterfaces.Any(i => Array.IndexOf(MessageHandlerInterfaces, i.Name) >= 0) == true;
 
         // Task.Delay and Task.Yield only wait for the next iteration and do not process the item.
-        static bool Goes(IOperation next) =>
-            next.InThisFunction()
+        static bool ContinuesProcessing(IOperation next) =>
+            next.GetOperationsInSameFunction()
                 .Any(o =>
                     o is IAwaitOperation { Operation: var awaited }
-                    && awaited.Core() is not IInvocationOperation { TargetMethod.Name: "Delay" or "Yield" }
+                    && awaited.UnwrapConversionsAndAwaits() is not IInvocationOperation { TargetMethod.Name: "Delay" or "Yield" }
                 );
     }
 
-    private static bool Takes(IOperation operation) =>
-        operation is IInvocationOperation { TargetMethod: var method } taking
+    private static bool IsDequeueCall(IOperation operation) =>
+        operation is IInvocationOperation { TargetMethod: var method } call
         && (
-            CallVerbs.Receives(method.Name)
+            MethodNameVerbs.IsReceiveMethod(method.Name)
             || (
-                taking.Receiver()?.Type is { } type
-                && ContainerOperations.IsReceiver(type)
-                && ContainerOperations.OperationOfMethod(method.Name) == ContainerOperation.Remove
+                call.GetReceiver()?.Type is { } type
+                && ContainerOperations.IsContainerOrChannelEnd(type)
+                && ContainerOperations.ClassifyMethod(method.Name) == ContainerOperation.Remove
             )
         );
 }

@@ -13,35 +13,37 @@ internal static class HandlerReader
     /// <summary>Reads a handler type that the container or a factory creates.</summary>
     public static ResilienceFact Read(ITypeSymbol handler, Location use, FactContext context, CancellationToken cancellationToken)
     {
-        if (context.Is(handler, ResilienceHandler) || context.Is(handler, PolicyHandler))
+        if (context.IsType(handler, ResilienceHandler) || context.IsType(handler, PolicyHandler))
         {
-            return ResilienceCombination.Unreadable(use);
+            return ResilienceCombination.CreateUnknown(use);
         }
 
-        var methods = OwnSendMethods(handler, context).ToList();
+        var methods = GetSendOverridesInSource(handler, context).ToList();
         if (methods.Count > 0)
         {
-            return methods.Aggregate(ResilienceFact.Nothing, (sum, send) => sum.And(ReadSend(send, context, cancellationToken)));
+            return methods.Aggregate(ResilienceFact.None, (sum, send) =>
+                sum.CombineNested(ReadSendMethod(send, context, cancellationToken))
+            );
         }
 
         var isPlain = handler.IsInNamespace("System") || handler.IsInNamespace("Microsoft") || IsInSource(handler);
-        var isUnnamed = context.Is(handler, DelegatingHandler) || handler.Name == "HttpMessageHandler";
-        return isPlain && !isUnnamed && !ResilienceNames.Speaks(handler.Name)
-            ? ResilienceFact.Nothing
-            : ResilienceCombination.Unreadable(use);
+        var isUnnamed = context.IsType(handler, DelegatingHandler) || handler.Name == "HttpMessageHandler";
+        return isPlain && !isUnnamed && !ResilienceNames.SuggestsResilience(handler.Name)
+            ? ResilienceFact.None
+            : ResilienceCombination.CreateUnknown(use);
     }
 
     /// <summary>Reads the expression that creates a handler, inner handlers included.</summary>
     public static ResilienceFact Read(IOperation value, FactContext context, CancellationToken cancellationToken) =>
-        ReadOneOf([value], value, context, new FlowWalk(), cancellationToken);
+        ReadAlternatives([value], value, context, new FlowWalk(), cancellationToken);
 
     /// <summary>Reads the handlers that a delegate returns.</summary>
     public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken) =>
-        SourceBodies.BodiesInCompilation(context).OfDelegate(function, cancellationToken) is { } body
-            ? ReadOneOf(SourceBodies.Returned(body), function, context, new FlowWalk(), cancellationToken)
-            : ResilienceCombination.Unreadable(function.Syntax.GetLocation());
+        SourceOperations.Get(context).GetDelegateBody(function, cancellationToken) is { } body
+            ? ReadAlternatives(SourceOperations.GetReturnedValues(body), function, context, new FlowWalk(), cancellationToken)
+            : ResilienceCombination.CreateUnknown(function.Syntax.GetLocation());
 
-    private static ResilienceFact ReadOneOf(
+    private static ResilienceFact ReadAlternatives(
         IEnumerable<IOperation> values,
         IOperation use,
         FactContext context,
@@ -50,11 +52,11 @@ internal static class HandlerReader
     ) =>
         ValueFlow
             .SearchOrigins(values, _ => false, context, cancellationToken)
-            .ReadOneOf(
+            .ReadOrigins(
                 origin =>
                     origin switch
                     {
-                        IObjectCreationOperation { Type: { } type } creation => Created(
+                        IObjectCreationOperation { Type: { } type } creation => ReadHandlerCreation(
                             creation,
                             type,
                             context,
@@ -67,13 +69,13 @@ internal static class HandlerReader
                             context,
                             cancellationToken
                         ),
-                        _ => ResilienceCombination.Unreadable(origin.Syntax.GetLocation()),
+                        _ => ResilienceCombination.CreateUnknown(origin.Syntax.GetLocation()),
                     },
                 use,
                 walk
             );
 
-    private static ResilienceFact Created(
+    private static ResilienceFact ReadHandlerCreation(
         IObjectCreationOperation creation,
         ITypeSymbol type,
         FactContext context,
@@ -83,22 +85,22 @@ internal static class HandlerReader
     {
         var here = creation.Syntax.GetLocation();
         ResilienceFact own;
-        if ((context.Is(type, ResilienceHandler) || context.Is(type, PolicyHandler)) && creation.Arguments.Length > 0)
+        if ((context.IsType(type, ResilienceHandler) || context.IsType(type, PolicyHandler)) && creation.Arguments.Length > 0)
         {
-            own = PolicyReader.ReadReturned(creation.Arguments[0].Value, context, cancellationToken).At(here);
+            own = PolicyReader.ReadReturned(creation.Arguments[0].Value, context, cancellationToken).WithLocation(here);
         }
-        else if (context.Is(type, "Refit.HttpRetryHandler"))
+        else if (context.IsType(type, "Refit.HttpRetryHandler"))
         {
             // Measured with Refit 16.4.0: it sends four requests for a GET and one for a POST.
             own = (
                 creation.Arguments.IsEmpty
-                    ? ResilienceCombination.Retried with
+                    ? ResilienceCombination.RetryWithUnknownCount with
                     {
                         Retries = 3,
-                        SparesUnsafe = true,
+                        SkipsUnsafeMethods = true,
                     }
-                    : ResilienceCombination.Retried
-            ).At(here);
+                    : ResilienceCombination.RetryWithUnknownCount
+            ).WithLocation(here);
         }
         else
         {
@@ -106,19 +108,21 @@ internal static class HandlerReader
         }
 
         var inner = creation
-            .AssignmentsTo("InnerHandler")
+            .FindPropertyAssignments("InnerHandler")
             .Select(a => a.Value)
             .Concat(
                 creation
                     .Arguments.Select(a => a.Value)
-                    .Where(v => context.IsOrInherits(v.Core().Type, "System.Net.Http.HttpMessageHandler"))
+                    .Where(v => context.IsOrInherits(v.UnwrapConversionsAndAwaits().Type, "System.Net.Http.HttpMessageHandler"))
             );
-        return inner.Aggregate(own, (sum, handler) => sum.And(ReadOneOf([handler], handler, context, walk, cancellationToken)));
+        return inner.Aggregate(own, (sum, handler) =>
+            sum.CombineNested(ReadAlternatives([handler], handler, context, walk, cancellationToken))
+        );
     }
 
-    private static IEnumerable<IMethodSymbol> OwnSendMethods(ITypeSymbol handler, FactContext context)
+    private static IEnumerable<IMethodSymbol> GetSendOverridesInSource(ITypeSymbol handler, FactContext context)
     {
-        for (var type = handler; type is not null && !context.Is(type, DelegatingHandler); type = type.BaseType)
+        for (var type = handler; type is not null && !context.IsType(type, DelegatingHandler); type = type.BaseType)
         {
             foreach (var method in type.GetMembers("SendAsync").Concat(type.GetMembers("Send")).OfType<IMethodSymbol>())
             {
@@ -132,14 +136,14 @@ internal static class HandlerReader
 
     private static bool IsInSource(ITypeSymbol type) => !type.DeclaringSyntaxReferences.IsEmpty;
 
-    private static ResilienceFact ReadSend(IMethodSymbol send, FactContext context, CancellationToken cancellationToken)
+    private static ResilienceFact ReadSendMethod(IMethodSymbol send, FactContext context, CancellationToken cancellationToken)
     {
-        if (SourceBodies.BodiesInCompilation(context).BodyOfMethod(send, cancellationToken) is not { } body)
+        if (SourceOperations.Get(context).GetMethodBody(send, cancellationToken) is not { } body)
         {
-            return ResilienceCombination.Unreadable(send.Locations[0]);
+            return ResilienceCombination.CreateUnknown(send.Locations[0]);
         }
 
-        var sum = ResilienceFact.Nothing;
+        var sum = ResilienceFact.None;
         foreach (var call in body.Descendants().OfType<IInvocationOperation>())
         {
             if (
@@ -150,21 +154,21 @@ internal static class HandlerReader
                 continue;
             }
 
-            var protection = CallProtection.ProtectionOfCall(call, context, cancellationToken);
+            var protection = CallProtection.Analyze(call, context, cancellationToken);
             var here = call.Syntax.GetLocation();
             if (protection.Pipeline is { } pipeline)
             {
-                sum = sum.And(pipeline);
+                sum = sum.CombineNested(pipeline);
             }
 
             if (protection.IsRetried || call.IsInLoop())
             {
-                sum = sum.And((ResilienceCombination.Present with { HasRetry = true }).At(here));
+                sum = sum.CombineNested((ResilienceCombination.OtherStrategy with { HasRetry = true }).WithLocation(here));
             }
 
             if (protection.Outcome == CallOutcome.Substitutes)
             {
-                sum = sum.And((ResilienceCombination.Present with { HasFallback = true }).At(here));
+                sum = sum.CombineNested((ResilienceCombination.OtherStrategy with { HasFallback = true }).WithLocation(here));
             }
         }
 

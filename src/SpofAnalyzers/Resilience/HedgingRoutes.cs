@@ -10,18 +10,18 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
     {
         if (
             member.TargetMethod.Name != "AddStandardHedgingHandler"
-            || member.Arguments.Argument("configure") is not { } configure
+            || member.Arguments.FindArgument("configure") is not { } configure
         )
         {
             return null;
         }
 
-        if (SourceBodies.BodiesInCompilation(context).OfDelegate(configure, cancellationToken) is not { } body)
+        if (SourceOperations.Get(context).GetDelegateBody(configure, cancellationToken) is not { } body)
         {
-            return Unknown("its hosts are set by a delegate that is passed in");
+            return CreateUnknown("its hosts are set by a delegate that is passed in");
         }
 
-        var routing = body.InThisFunction()
+        var routing = body.GetOperationsInSameFunction()
             .OfType<IInvocationOperation>()
             .FirstOrDefault(i => i.TargetMethod.Name is "ConfigureOrderedGroups" or "ConfigureWeightedGroups");
         if (routing is null)
@@ -30,11 +30,11 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
         }
 
         if (
-            routing.Arguments.Argument("configure") is not { } groups
-            || SourceBodies.BodiesInCompilation(context).OfDelegate(groups, cancellationToken) is not { } groupsBody
+            routing.Arguments.FindArgument("configure") is not { } groups
+            || SourceOperations.Get(context).GetDelegateBody(groups, cancellationToken) is not { } groupsBody
         )
         {
-            return Unknown("its hosts come from a configuration section or a delegate that is passed in");
+            return CreateUnknown("its hosts come from a configuration section or a delegate that is passed in");
         }
 
         return Read(groupsBody, context, cancellationToken);
@@ -45,30 +45,30 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
         var hosts = new List<AddressFact>();
         foreach (
             var group in groups
-                .InThisFunction()
+                .GetOperationsInSameFunction()
                 .OfType<IObjectCreationOperation>()
                 .Where(c => c.Type?.Name is "UriEndpointGroup" or "WeightedUriEndpointGroup")
         )
         {
             var addresses = group
-                .AssignmentsTo("Uri")
+                .FindPropertyAssignments("Uri")
                 .Select(a => ValueFlow.ResolveAddress(a.Value, context, cancellationToken))
                 .ToList();
             if (addresses.Count > 1)
             {
-                return Unknown("one of its groups has several hosts, and each attempt picks one at random");
+                return CreateUnknown("one of its groups has several hosts, and each attempt picks one at random");
             }
 
             if (addresses.Count == 0 || addresses[0].Source == AddressSource.Unknown || group.IsInLoop())
             {
-                return Unknown("its hosts are computed at run time");
+                return CreateUnknown("its hosts are computed at run time");
             }
 
             hosts.Add(addresses[0]);
         }
 
-        return hosts.Count == 0 ? Unknown("its hosts are computed at run time") : new(hosts, null);
+        return hosts.Count == 0 ? CreateUnknown("its hosts are computed at run time") : new(hosts, null);
     }
 
-    private static HedgingRoutes Unknown(string reason) => new([], reason);
+    private static HedgingRoutes CreateUnknown(string reason) => new([], reason);
 }

@@ -11,7 +11,7 @@ internal sealed class HttpMentions
     private static readonly ConditionalWeakTable<SyntaxTree, HttpMentions> Cache = new();
 
     /// <summary>Substrings that a relevant file must contain. Searching the text is cheaper than visiting the tokens.</summary>
-    private static readonly string[] Needles = ["Http", "RestService", "AddRefit", "Grpc", "ServiceDefaults"];
+    private static readonly string[] PrefilterSubstrings = ["Http", "RestService", "AddRefit", "Grpc", "ServiceDefaults"];
 
     private static readonly HashSet<string> RegistrationNames = new(StringComparer.Ordinal)
     {
@@ -41,8 +41,8 @@ internal sealed class HttpMentions
         Constructions = constructions;
         Calls = calls;
         Settings = settings;
-        Wrappers = wrappers;
-        HandlerHook = handlerHook;
+        DefaultsCalls = wrappers;
+        HandlerFilterPosition = handlerHook;
     }
 
     private static HttpMentions None { get; } = new([], [], [], [], [], null);
@@ -63,19 +63,19 @@ internal sealed class HttpMentions
     public IReadOnlyList<int> Settings { get; }
 
     /// <summary>The positions of <c>ConfigureHttpClientDefaults</c> and of calls whose names suggest that they wrap it.</summary>
-    public IReadOnlyList<int> Wrappers { get; }
+    public IReadOnlyList<int> DefaultsCalls { get; }
 
     /// <summary>
     /// The position of a name that can change the handlers of every client, such as <c>IHttpMessageHandlerBuilderFilter</c>. Null if
     /// there is none, or if the file does not mention resilience.
     /// </summary>
-    public int? HandlerHook { get; }
+    public int? HandlerFilterPosition { get; }
 
-    public static bool Registers(string method) => RegistrationNames.Contains(method);
+    public static bool IsRegistrationMethod(string method) => RegistrationNames.Contains(method);
 
-    public static bool Constructs(string method) => ConstructionNames.Contains(method);
+    public static bool IsConstructionMethod(string method) => ConstructionNames.Contains(method);
 
-    public static HttpMentions MentionsInFile(SyntaxTree tree, CancellationToken cancellationToken)
+    public static HttpMentions Get(SyntaxTree tree, CancellationToken cancellationToken)
     {
         if (Cache.TryGetValue(tree, out var known))
         {
@@ -87,20 +87,24 @@ internal sealed class HttpMentions
     }
 
     /// <summary>Returns the mentions in a file, including aliases of <c>HttpClient</c>. With aliases, the result is not cached.</summary>
-    public static HttpMentions MentionsInFile(SyntaxTree tree, ClientTypeNames names, CancellationToken cancellationToken) =>
-        names.MayBeAnywhere ? Read(tree, names, cancellationToken) : MentionsInFile(tree, cancellationToken);
+    public static HttpMentions Get(SyntaxTree tree, HttpClientAliases names, CancellationToken cancellationToken) =>
+        names.HasAliasOrSubclass ? Read(tree, names, cancellationToken) : Get(tree, cancellationToken);
 
-    private static HttpMentions Read(SyntaxTree tree, ClientTypeNames? names, CancellationToken cancellationToken)
+    private static HttpMentions Read(SyntaxTree tree, HttpClientAliases? names, CancellationToken cancellationToken)
     {
         var text = tree.GetText(cancellationToken).ToString();
-        var speaks = ResilienceNames.Speaks(text);
-        if (names is null && !speaks && !Array.Exists(Needles, n => text.IndexOf(n, StringComparison.Ordinal) >= 0))
+        var mentionsResilience = ResilienceNames.SuggestsResilience(text);
+        if (
+            names is null
+            && !mentionsResilience
+            && !Array.Exists(PrefilterSubstrings, n => text.IndexOf(n, StringComparison.Ordinal) >= 0)
+        )
         {
             return None;
         }
 
-        var scan = new Scan(
-            speaks,
+        var scan = new HttpTokenScanner(
+            mentionsResilience,
             names,
             names is not null
                 || text.IndexOf("HttpClient", StringComparison.Ordinal) >= 0
@@ -112,11 +116,11 @@ internal sealed class HttpMentions
             scan.Visit(token);
         }
 
-        return scan.Result();
+        return scan.ToMentions();
     }
 
     /// <summary>Classifies the tokens of one file and collects their positions.</summary>
-    private sealed class Scan(bool speaksOfResilience, ClientTypeNames? names, bool mentionsClient)
+    private sealed class HttpTokenScanner(bool mentionsResilience, HttpClientAliases? names, bool mentionsClient)
     {
         private readonly List<int> _registrations = [];
         private readonly List<int> _constructions = [];
@@ -130,7 +134,7 @@ internal sealed class HttpMentions
         {
             if (token.IsKind(SyntaxKind.NewKeyword))
             {
-                if (mentionsClient && CreatesClient(token.Parent))
+                if (mentionsClient && MayCreateClient(token.Parent))
                 {
                     _constructions.Add(token.SpanStart);
                 }
@@ -141,14 +145,14 @@ internal sealed class HttpMentions
             }
         }
 
-        public HttpMentions Result() => new(_registrations, _constructions, _calls, _settings, _wrappers, _handlerHook);
+        public HttpMentions ToMentions() => new(_registrations, _constructions, _calls, _settings, _wrappers, _handlerHook);
 
         private void Visit(SyntaxToken token, SimpleNameSyntax name)
         {
             var text = token.ValueText;
             if (
                 name.Parent is NameEqualsSyntax { Parent: UsingDirectiveSyntax { Name: { } target } }
-                && TreeNames.NameOf(target) == "HttpClient"
+                && SyntaxNameIndex.GetSimpleName(target) == "HttpClient"
             )
             {
                 _alias = text;
@@ -166,28 +170,28 @@ internal sealed class HttpMentions
                 return;
             }
 
-            if (speaksOfResilience && text is ("IHttpMessageHandlerBuilderFilter" or "HttpMessageHandlerBuilderActions"))
+            if (mentionsResilience && text is ("IHttpMessageHandlerBuilderFilter" or "HttpMessageHandlerBuilderActions"))
             {
                 _handlerHook = token.SpanStart;
                 return;
             }
 
-            if (TreeNames.InvocationOf(name) is null)
+            if (SyntaxNameIndex.GetInvocation(name) is null)
             {
                 return;
             }
 
-            if (Registers(text))
+            if (IsRegistrationMethod(text))
             {
                 _registrations.Add(token.SpanStart);
             }
-            else if (Constructs(text))
+            else if (IsConstructionMethod(text))
             {
                 _constructions.Add(token.SpanStart);
             }
-            else if (HttpMethods.Sends(text))
+            else if (HttpClientMethods.IsRequestMethodName(text))
             {
-                if (mentionsClient || HttpMethods.IsSpecific(text))
+                if (mentionsClient || HttpClientMethods.IsUniqueToHttpClient(text))
                 {
                     _calls.Add(token.SpanStart);
                 }
@@ -195,7 +199,7 @@ internal sealed class HttpMentions
             else if (
                 text == "ConfigureHttpClientDefaults"
                 || ResilienceNames.IsServiceDefaults(text)
-                || ResilienceNames.Speaks(text)
+                || ResilienceNames.SuggestsResilience(text)
             )
             {
                 _wrappers.Add(token.SpanStart);
@@ -203,21 +207,24 @@ internal sealed class HttpMentions
         }
 
         /// <summary>Returns true if the expression may create an <c>HttpClient</c>. This includes a <c>new()</c> that needs binding.</summary>
-        private bool CreatesClient(SyntaxNode? creation) =>
+        private bool MayCreateClient(SyntaxNode? creation) =>
             creation switch
             {
-                ObjectCreationExpressionSyntax { Type: var type } => IsClient(type),
+                ObjectCreationExpressionSyntax { Type: var type } => IsHttpClientType(type),
                 ImplicitObjectCreationExpressionSyntax { Parent: EqualsValueClauseSyntax value } => value.Parent switch
                 {
-                    VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax declaration } => IsClient(declaration.Type),
-                    PropertyDeclarationSyntax property => IsClient(property.Type),
+                    VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax declaration } => IsHttpClientType(
+                        declaration.Type
+                    ),
+                    PropertyDeclarationSyntax property => IsHttpClientType(property.Type),
                     _ => false,
                 },
                 ImplicitObjectCreationExpressionSyntax => true,
                 _ => false,
             };
 
-        private bool IsClient(TypeSyntax type) =>
-            TreeNames.NameOf(type) is { } name && (name == "HttpClient" || name == _alias || names?.IsAlias(name) == true);
+        private bool IsHttpClientType(TypeSyntax type) =>
+            SyntaxNameIndex.GetSimpleName(type) is { } name
+            && (name == "HttpClient" || name == _alias || names?.IsAlias(name) == true);
     }
 }

@@ -7,9 +7,9 @@ internal static class PipelineReader
 
     /// <summary>Returns the strategies that a <c>configure</c> delegate adds. An empty delegate adds none.</summary>
     public static ResilienceFact ReadDelegate(IOperation configure, FactContext context, CancellationToken cancellationToken) =>
-        SourceBodies.BodiesInCompilation(context).OfDelegate(configure, cancellationToken) is { } body
+        SourceOperations.Get(context).GetDelegateBody(configure, cancellationToken) is { } body
             ? ReadBody(body, context, new FlowWalk(), cancellationToken)
-            : ResilienceCombination.Unreadable(configure.Syntax.GetLocation());
+            : ResilienceCombination.CreateUnknown(configure.Syntax.GetLocation());
 
     /// <summary>Returns the strategies that are added to a <c>ResiliencePipelineBuilder</c>, in a call chain or through a local.</summary>
     public static ResilienceFact ReadBuilder(
@@ -19,29 +19,30 @@ internal static class PipelineReader
         CancellationToken cancellationToken
     )
     {
-        var sum = ResilienceFact.Nothing;
-        var current = builder.Core();
+        var sum = ResilienceFact.None;
+        var current = builder.UnwrapConversionsAndAwaits();
         while (current is IInvocationOperation link)
         {
             // The strategy that is added last is the innermost.
-            sum = Strategy(link, context, walk, cancellationToken).And(sum);
-            if (link.Receiver() is not { } receiver)
+            sum = ReadStrategy(link, context, walk, cancellationToken).CombineNested(sum);
+            if (link.GetReceiver() is not { } receiver)
             {
                 break;
             }
 
-            current = receiver.Core();
+            current = receiver.UnwrapConversionsAndAwaits();
         }
 
         return current switch
         {
             IObjectCreationOperation => sum,
-            ILocalReferenceOperation local => AddedTo(local, context, walk, cancellationToken).And(sum),
-            _ => ResilienceCombination.Unreadable(current.Syntax.GetLocation()).And(sum),
+            ILocalReferenceOperation local => ReadStrategiesAddedToLocal(local, context, walk, cancellationToken)
+                .CombineNested(sum),
+            _ => ResilienceCombination.CreateUnknown(current.Syntax.GetLocation()).CombineNested(sum),
         };
     }
 
-    private static ResilienceFact AddedTo(
+    private static ResilienceFact ReadStrategiesAddedToLocal(
         ILocalReferenceOperation local,
         FactContext context,
         FlowWalk walk,
@@ -49,34 +50,34 @@ internal static class PipelineReader
     )
     {
         var sum =
-            SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken) is { } initializer
-            && initializer.Core() is not IObjectCreationOperation
+            SourceOperations.Get(context).GetInitializer(local.Local, cancellationToken) is { } initializer
+            && initializer.UnwrapConversionsAndAwaits() is not IObjectCreationOperation
                 ? walk.Follow(
                     () => ReadBuilder(initializer, context, walk, cancellationToken),
-                    ResilienceCombination.Unreadable(initializer.Syntax.GetLocation())
+                    ResilienceCombination.CreateUnknown(initializer.Syntax.GetLocation())
                 )
-                : ResilienceFact.Nothing;
-        foreach (var link in AsAdded(local.Root().Descendants()))
+                : ResilienceFact.None;
+        foreach (var link in GetCallsInExecutionOrder(local.GetRootOperation().Descendants()))
         {
             if (
-                IsBuilder(link.Receiver()?.Type)
-                && Head(link) is ILocalReferenceOperation head
+                IsBuilder(link.GetReceiver()?.Type)
+                && GetChainRoot(link) is ILocalReferenceOperation head
                 && SymbolEqualityComparer.Default.Equals(head.Local, local.Local)
             )
             {
-                sum = sum.And(Strategy(link, context, walk, cancellationToken));
+                sum = sum.CombineNested(ReadStrategy(link, context, walk, cancellationToken));
             }
         }
 
         return sum;
     }
 
-    private static IOperation Head(IInvocationOperation link)
+    private static IOperation GetChainRoot(IInvocationOperation link)
     {
         IOperation head = link;
-        while (head is IInvocationOperation invocation && invocation.Receiver() is { } receiver)
+        while (head is IInvocationOperation invocation && invocation.GetReceiver() is { } receiver)
         {
-            head = receiver.Core();
+            head = receiver.UnwrapConversionsAndAwaits();
         }
 
         return head;
@@ -89,13 +90,14 @@ internal static class PipelineReader
         CancellationToken cancellationToken
     )
     {
-        var sum = ResilienceFact.Nothing;
-        foreach (var invocation in AsAdded(body.InThisFunction()))
+        var sum = ResilienceFact.None;
+        foreach (var invocation in GetCallsInExecutionOrder(body.GetOperationsInSameFunction()))
         {
-            var takesBuilder = IsBuilder(invocation.Receiver()?.Type) || invocation.Arguments.Any(a => IsBuilder(a.Value.Type));
+            var takesBuilder =
+                IsBuilder(invocation.GetReceiver()?.Type) || invocation.Arguments.Any(a => IsBuilder(a.Value.Type));
             if (takesBuilder)
             {
-                sum = sum.And(Strategy(invocation, context, walk, cancellationToken));
+                sum = sum.CombineNested(ReadStrategy(invocation, context, walk, cancellationToken));
             }
         }
 
@@ -103,8 +105,8 @@ internal static class PipelineReader
     }
 
     /// <summary>Returns the invocations in execution order. The first call of a chain comes first, although it is nested deepest.</summary>
-    private static IEnumerable<IInvocationOperation> AsAdded(IEnumerable<IOperation> operations) =>
-        operations.OfType<IInvocationOperation>().OrderBy(i => i.NameLocation().SourceSpan.Start);
+    private static IEnumerable<IInvocationOperation> GetCallsInExecutionOrder(IEnumerable<IOperation> operations) =>
+        operations.OfType<IInvocationOperation>().OrderBy(i => i.GetNameLocation().SourceSpan.Start);
 
     private static bool IsBuilder(ITypeSymbol? type) =>
         type is not null
@@ -112,30 +114,30 @@ internal static class PipelineReader
         && type.IsInNamespace("Polly");
 
     /// <summary>Returns true if the fallback action only throws, or only returns the failure that it was called for.</summary>
-    private static bool IsUnfinishedFallback(IInvocationOperation addFallback)
+    private static bool IsIneffectiveFallback(IInvocationOperation addFallback)
     {
         if (
-            addFallback.Arguments.Argument("options") is not { } options
-            || ObjectSettings.SettingsOfObject(options)["FallbackAction"] is not { } action
-            || ObjectSettings.Lambda(action) is not { Body.Operations: [var statement, ..] }
+            addFallback.Arguments.FindArgument("options") is not { } options
+            || ObjectPropertyValues.FromExpression(options)["FallbackAction"] is not { } action
+            || ObjectPropertyValues.GetLambda(action) is not { Body.Operations: [var statement, ..] }
         )
         {
             return false;
         }
 
         var result = (statement as IReturnOperation)?.ReturnedValue ?? statement;
-        var wrapped = result?.Core() switch
+        var wrapped = result?.UnwrapConversionsAndAwaits() switch
         {
             IObjectCreationOperation { Arguments: [var argument] } => argument.Value,
             IInvocationOperation { TargetMethod.Name: "FromResult", Arguments: [var argument] } => argument.Value,
             _ => result,
         };
-        return wrapped?.Core()
+        return wrapped?.UnwrapConversionsAndAwaits()
             is IThrowOperation
                 or IPropertyReferenceOperation { Property.Name: "Outcome", Instance: IParameterReferenceOperation };
     }
 
-    private static ResilienceFact Strategy(
+    private static ResilienceFact ReadStrategy(
         IInvocationOperation invocation,
         FactContext context,
         FlowWalk walk,
@@ -146,15 +148,15 @@ internal static class PipelineReader
         var here = invocation.Syntax.GetLocation();
         var strategy = method.Name switch
         {
-            _ when method.Name.StartsWith("AddChaos", StringComparison.Ordinal) => ResilienceFact.Nothing,
-            "AddRetry" or "AddRetryWithBudget" => Retry(invocation),
-            "AddTimeout" => ResilienceCombination.TimeLimit(Timeout(invocation)),
-            "AddCircuitBreaker" => ResilienceCombination.Present with { HasCircuitBreaker = true },
-            "AddFallback" when IsUnfinishedFallback(invocation) => ResilienceFact.Nothing,
-            "AddFallback" => ResilienceCombination.Present with { HasFallback = true },
-            "AddHedging" => ResilienceCombination.Present with { HasHedging = true },
-            "AddRateLimiter" or "AddConcurrencyLimiter" => ResilienceCombination.Present,
-            "AddPipeline" when invocation.Arguments.Argument("pipeline") is { } pipeline => PolicyReader.Read(
+            _ when method.Name.StartsWith("AddChaos", StringComparison.Ordinal) => ResilienceFact.None,
+            "AddRetry" or "AddRetryWithBudget" => ReadRetryStrategy(invocation),
+            "AddTimeout" => ResilienceCombination.CreateTimeout(GetTimeoutSeconds(invocation)),
+            "AddCircuitBreaker" => ResilienceCombination.OtherStrategy with { HasCircuitBreaker = true },
+            "AddFallback" when IsIneffectiveFallback(invocation) => ResilienceFact.None,
+            "AddFallback" => ResilienceCombination.OtherStrategy with { HasFallback = true },
+            "AddHedging" => ResilienceCombination.OtherStrategy with { HasHedging = true },
+            "AddRateLimiter" or "AddConcurrencyLimiter" => ResilienceCombination.OtherStrategy,
+            "AddPipeline" when invocation.Arguments.FindArgument("pipeline") is { } pipeline => PolicyReader.Read(
                 pipeline,
                 context,
                 walk,
@@ -164,30 +166,30 @@ internal static class PipelineReader
         };
         if (strategy is not null)
         {
-            return strategy.At(here);
+            return strategy.WithLocation(here);
         }
 
         // A wrapper in source is analyzed. A wrapper in another assembly can add any strategy.
-        var unreadable = ResilienceCombination.Unreadable(here);
-        return SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is { } body
+        var unreadable = ResilienceCombination.CreateUnknown(here);
+        return SourceOperations.Get(context).GetMethodBody(method, cancellationToken) is { } body
             ? walk.Follow(() => ReadBody(body, context, walk, cancellationToken), unreadable)
             : unreadable;
     }
 
-    private static ResilienceFact Retry(IInvocationOperation invocation)
+    private static ResilienceFact ReadRetryStrategy(IInvocationOperation invocation)
     {
-        var options = invocation.Arguments.Argument("options")?.Core();
+        var options = invocation.Arguments.FindArgument("options")?.UnwrapConversionsAndAwaits();
         int? retries = null;
         if (options is IObjectCreationOperation creation)
         {
-            var stated = creation.AssignmentsTo("MaxRetryAttempts").FirstOrDefault();
-            retries = stated is null ? DefaultRetries : stated.Value.ConstantNumber();
+            var assignment = creation.FindPropertyAssignments("MaxRetryAttempts").FirstOrDefault();
+            retries = assignment is null ? DefaultRetries : assignment.Value.GetConstantInt32();
         }
 
-        var ratio = options is null ? null : RetryBudgets.OfOptions(options);
+        var ratio = options is null ? null : RetryBudgets.GetRatioFromOptions(options);
         return retries == 0 || ratio == 0
-            ? ResilienceFact.Nothing
-            : ResilienceCombination.Present with
+            ? ResilienceFact.None
+            : ResilienceCombination.OtherStrategy with
             {
                 HasRetry = true,
                 Retries = retries,
@@ -195,7 +197,11 @@ internal static class PipelineReader
             };
     }
 
-    private static double? Timeout(IInvocationOperation invocation) =>
-        invocation.Arguments.Argument("timeout")?.Seconds()
-        ?? invocation.Arguments.Argument("options")?.AssignmentsTo("Timeout").FirstOrDefault()?.Value.Seconds();
+    private static double? GetTimeoutSeconds(IInvocationOperation invocation) =>
+        invocation.Arguments.FindArgument("timeout")?.GetConstantSeconds()
+        ?? invocation
+            .Arguments.FindArgument("options")
+            ?.FindPropertyAssignments("Timeout")
+            .FirstOrDefault()
+            ?.Value.GetConstantSeconds();
 }

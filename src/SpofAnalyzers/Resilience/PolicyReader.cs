@@ -7,11 +7,11 @@ namespace SpofAnalyzers.Resilience;
 internal static class PolicyReader
 {
     public static ResilienceFact Read(IOperation value, FactContext context, CancellationToken cancellationToken) =>
-        Read(value, context, new FlowWalk(), cancellationToken).At(value.Syntax.GetLocation());
+        Read(value, context, new FlowWalk(), cancellationToken).WithLocation(value.Syntax.GetLocation());
 
     /// <summary>Reads the policies that a policy selector delegate may return.</summary>
     public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken) =>
-        ReadReturned(function, context, new FlowWalk(), cancellationToken).At(function.Syntax.GetLocation());
+        ReadReturned(function, context, new FlowWalk(), cancellationToken).WithLocation(function.Syntax.GetLocation());
 
     private static ResilienceFact ReadReturned(
         IOperation function,
@@ -19,8 +19,8 @@ internal static class PolicyReader
         FlowWalk walk,
         CancellationToken cancellationToken
     ) =>
-        SourceBodies.BodiesInCompilation(context).OfDelegate(function, cancellationToken) is { } body
-            ? ReadOneOf(SourceBodies.Returned(body), function, context, walk, cancellationToken)
+        SourceOperations.Get(context).GetDelegateBody(function, cancellationToken) is { } body
+            ? ReadAlternatives(SourceOperations.GetReturnedValues(body), function, context, walk, cancellationToken)
             : Read(function, context, walk, cancellationToken);
 
     /// <summary>Reads a policy as a step of a walk that has already started.</summary>
@@ -29,9 +29,9 @@ internal static class PolicyReader
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
-    ) => ReadOneOf([value], value, context, walk, cancellationToken);
+    ) => ReadAlternatives([value], value, context, walk, cancellationToken);
 
-    private static ResilienceFact ReadOneOf(
+    private static ResilienceFact ReadAlternatives(
         IEnumerable<IOperation> values,
         IOperation use,
         FactContext context,
@@ -40,19 +40,24 @@ internal static class PolicyReader
     ) =>
         ValueFlow
             .SearchOrigins(values, IsPollyMember, context, cancellationToken)
-            .ReadOneOf(
+            .ReadOrigins(
                 origin =>
                     origin switch
                     {
-                        IInvocationOperation call when IsPollyMember(call) => Strategy(call, context, walk, cancellationToken),
-                        IMemberReferenceOperation { Member.Name: "Empty" } when IsPollyMember(origin) => ResilienceFact.Nothing,
+                        IInvocationOperation call when IsPollyMember(call) => ReadStrategy(
+                            call,
+                            context,
+                            walk,
+                            cancellationToken
+                        ),
+                        IMemberReferenceOperation { Member.Name: "Empty" } when IsPollyMember(origin) => ResilienceFact.None,
                         IDelegateCreationOperation or IAnonymousFunctionOperation => ReadReturned(
                             origin,
                             context,
                             walk,
                             cancellationToken
                         ),
-                        _ => ResilienceCombination.Unreadable(origin.Syntax.GetLocation()),
+                        _ => ResilienceCombination.CreateUnknown(origin.Syntax.GetLocation()),
                     },
                 use,
                 walk
@@ -63,7 +68,7 @@ internal static class PolicyReader
             (value as IInvocationOperation)?.TargetMethod ?? (value as IMemberReferenceOperation)?.Member
         )?.ContainingType.IsInNamespace("Polly") == true;
 
-    private static ResilienceFact Strategy(
+    private static ResilienceFact ReadStrategy(
         IInvocationOperation invocation,
         FactContext context,
         FlowWalk walk,
@@ -73,98 +78,99 @@ internal static class PolicyReader
         var name = invocation.TargetMethod.Name;
         if (name == "Build")
         {
-            return invocation.Receiver() is { } builder
+            return invocation.GetReceiver() is { } builder
                 ? PipelineReader.ReadBuilder(builder, context, walk, cancellationToken)
-                : ResilienceCombination.Unreadable(invocation.Syntax.GetLocation());
+                : ResilienceCombination.CreateUnknown(invocation.Syntax.GetLocation());
         }
 
-        if (Starts(name, "NoOp"))
+        if (HasPrefix(name, "NoOp"))
         {
-            return ResilienceFact.Nothing;
+            return ResilienceFact.None;
         }
 
-        if (Starts(name, "Wrap"))
+        if (HasPrefix(name, "Wrap"))
         {
-            return Wrapped(invocation, context, walk, cancellationToken);
+            return ReadPolicyWrap(invocation, context, walk, cancellationToken);
         }
 
         if (name.IndexOf("RetryForever", StringComparison.Ordinal) >= 0)
         {
-            return ResilienceCombination.Present with { HasRetry = true };
+            return ResilienceCombination.OtherStrategy with { HasRetry = true };
         }
 
-        if (Starts(name, "Retry") || Starts(name, "WaitAndRetry"))
+        if (HasPrefix(name, "Retry") || HasPrefix(name, "WaitAndRetry"))
         {
-            return ResilienceCombination.Present with { HasRetry = true, Retries = Retries(invocation) };
+            return ResilienceCombination.OtherStrategy with { HasRetry = true, Retries = GetRetryCount(invocation) };
         }
 
-        if (Starts(name, "CircuitBreaker") || Starts(name, "AdvancedCircuitBreaker"))
+        if (HasPrefix(name, "CircuitBreaker") || HasPrefix(name, "AdvancedCircuitBreaker"))
         {
-            return ResilienceCombination.Present with { HasCircuitBreaker = true };
+            return ResilienceCombination.OtherStrategy with { HasCircuitBreaker = true };
         }
 
-        if (Starts(name, "Timeout"))
+        if (HasPrefix(name, "Timeout"))
         {
-            return ResilienceCombination.TimeLimit(
-                invocation.Arguments.Argument("seconds").ConstantNumber() ?? invocation.Arguments.Argument("timeout")?.Seconds()
+            return ResilienceCombination.CreateTimeout(
+                invocation.Arguments.FindArgument("seconds").GetConstantInt32()
+                    ?? invocation.Arguments.FindArgument("timeout")?.GetConstantSeconds()
             );
         }
 
-        if (Starts(name, "Fallback"))
+        if (HasPrefix(name, "Fallback"))
         {
-            return ResilienceCombination.Present with { HasFallback = true };
+            return ResilienceCombination.OtherStrategy with { HasFallback = true };
         }
 
-        if (Starts(name, "Bulkhead") || Starts(name, "RateLimit") || Starts(name, "Cache"))
+        if (HasPrefix(name, "Bulkhead") || HasPrefix(name, "RateLimit") || HasPrefix(name, "Cache"))
         {
-            return ResilienceCombination.Present;
+            return ResilienceCombination.OtherStrategy;
         }
 
         // AsAsyncPolicy, AsPolicy and WithPolicyKey return the policy that they are called on.
-        return invocation.Receiver() is { } receiver && name is "AsAsyncPolicy" or "AsPolicy" or "WithPolicyKey"
+        return invocation.GetReceiver() is { } receiver && name is "AsAsyncPolicy" or "AsPolicy" or "WithPolicyKey"
             ? Read(receiver, context, walk, cancellationToken)
-            : ResilienceCombination.Unreadable(invocation.Syntax.GetLocation());
+            : ResilienceCombination.CreateUnknown(invocation.Syntax.GetLocation());
     }
 
     /// <summary>
     /// Returns the retry count, or null if it is unknown. The count is an argument, the length of a list of delays, or an argument of a
     /// helper such as <c>Backoff.DecorrelatedJitterBackoffV2(…, retryCount: 5)</c>.
     /// </summary>
-    private static int? Retries(IInvocationOperation retry)
+    private static int? GetRetryCount(IInvocationOperation retry)
     {
         if (retry.TargetMethod.Parameters.All(p => p.Name is not ("retryCount" or "sleepDurations")))
         {
             return 1;
         }
 
-        return retry.Arguments.Argument("retryCount").ConstantNumber()
-            ?? retry.Arguments.Argument("sleepDurations")?.Core() switch
+        return retry.Arguments.FindArgument("retryCount").GetConstantInt32()
+            ?? retry.Arguments.FindArgument("sleepDurations")?.UnwrapConversionsAndAwaits() switch
             {
                 IArrayCreationOperation { Initializer.ElementValues.Length: var pauses } => pauses,
-                IInvocationOperation backoff => backoff.Arguments.Argument("retryCount").ConstantNumber(),
+                IInvocationOperation backoff => backoff.Arguments.FindArgument("retryCount").GetConstantInt32(),
                 _ => null,
             };
     }
 
-    private static ResilienceFact Wrapped(
+    private static ResilienceFact ReadPolicyWrap(
         IInvocationOperation invocation,
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
-        var sum = invocation.Instance is { } outer ? Read(outer, context, walk, cancellationToken) : ResilienceFact.Nothing;
+        var sum = invocation.Instance is { } outer ? Read(outer, context, walk, cancellationToken) : ResilienceFact.None;
         foreach (var argument in invocation.Arguments)
         {
-            IEnumerable<IOperation> parts = argument.Value.Core()
+            IEnumerable<IOperation> parts = argument.Value.UnwrapConversionsAndAwaits()
                 is IArrayCreationOperation { Initializer.ElementValues: var elements }
                 ? elements.AsEnumerable()
                 : new[] { argument.Value };
-            sum = parts.Aggregate(sum, (known, part) => known.And(Read(part, context, walk, cancellationToken)));
+            sum = parts.Aggregate(sum, (known, part) => known.CombineNested(Read(part, context, walk, cancellationToken)));
         }
 
         return sum;
     }
 
-    private static bool Starts(string name, string prefix) => name.StartsWith(prefix, StringComparison.Ordinal);
+    private static bool HasPrefix(string name, string prefix) => name.StartsWith(prefix, StringComparison.Ordinal);
 }

@@ -4,109 +4,109 @@ namespace SpofAnalyzers.Resilience;
 internal static class ResilienceCombination
 {
     /// <summary>Creates a fact for code that may add resilience but cannot be analyzed.</summary>
-    public static ResilienceFact Unreadable(Location location) => new() { IsPresentOrUnknown = true, Locations = [location] };
+    public static ResilienceFact CreateUnknown(Location location) => new() { IsPresentOrUnknown = true, Locations = [location] };
 
     /// <summary>A strategy without tracked details, such as a rate limiter, bulkhead or cache.</summary>
-    public static ResilienceFact Present { get; } = ResilienceFact.Nothing with { IsPresentOrUnknown = true };
+    public static ResilienceFact OtherStrategy { get; } = ResilienceFact.None with { IsPresentOrUnknown = true };
 
     /// <summary>A retry strategy with an unknown number of retries.</summary>
-    public static ResilienceFact Retried { get; } = Present with { HasRetry = true };
+    public static ResilienceFact RetryWithUnknownCount { get; } = OtherStrategy with { HasRetry = true };
 
     /// <summary>Creates a fact for a timeout around one or more attempts.</summary>
     /// <param name="seconds">The timeout in seconds, or null if it is unknown.</param>
-    public static ResilienceFact TimeLimit(double? seconds) =>
-        Present with
+    public static ResilienceFact CreateTimeout(double? seconds) =>
+        OtherStrategy with
         {
             HasTimeout = true,
             TimeoutSeconds = seconds,
-            LimitSeconds = seconds,
+            TotalTimeoutSeconds = seconds,
         };
 
     /// <summary>The standard handler: four attempts of 10 s each within 30 s, breaker, rate limiter; no fallback.</summary>
     public static ResilienceFact StandardHandler { get; } =
-        Present with
+        OtherStrategy with
         {
             HasRetry = true,
             HasTimeout = true,
             HasCircuitBreaker = true,
             Retries = 3,
             TimeoutSeconds = 10,
-            LimitSeconds = 30,
+            TotalTimeoutSeconds = 30,
         };
 
     /// <summary>The standard hedging handler: a second attempt after 2 s, 10 s for each, breaker per endpoint; no fallback.</summary>
     public static ResilienceFact StandardHedgingHandler { get; } =
-        Present with
+        OtherStrategy with
         {
             HasHedging = true,
             HasTimeout = true,
             HasCircuitBreaker = true,
             TimeoutSeconds = 10,
-            LimitSeconds = 12,
+            TotalTimeoutSeconds = 12,
         };
 
     /// <summary>Combines two nested strategies. The result has every feature of either, and their attempts multiply.</summary>
-    public static ResilienceFact And(this ResilienceFact outer, ResilienceFact inner) =>
+    public static ResilienceFact CombineNested(this ResilienceFact outer, ResilienceFact inner) =>
         new()
         {
-            HasRetry = Either(outer.HasRetry, inner.HasRetry),
-            HasTimeout = Either(outer.HasTimeout, inner.HasTimeout),
-            HasCircuitBreaker = Either(outer.HasCircuitBreaker, inner.HasCircuitBreaker),
-            HasHedging = Either(outer.HasHedging, inner.HasHedging),
-            HasFallback = Either(outer.HasFallback, inner.HasFallback),
+            HasRetry = CombineFlags(outer.HasRetry, inner.HasRetry),
+            HasTimeout = CombineFlags(outer.HasTimeout, inner.HasTimeout),
+            HasCircuitBreaker = CombineFlags(outer.HasCircuitBreaker, inner.HasCircuitBreaker),
+            HasHedging = CombineFlags(outer.HasHedging, inner.HasHedging),
+            HasFallback = CombineFlags(outer.HasFallback, inner.HasFallback),
             Retries = CombineRetries(outer, inner),
             TimeoutSeconds = GetShorterTimeout(outer.TimeoutSeconds, inner.TimeoutSeconds),
             RetryRatio = CombineRetryRatios(outer, inner),
-            LimitSeconds = Limit(outer, inner),
-            SparesUnsafe =
-                (outer.SparesUnsafe || outer.HasRetry == false)
-                && (inner.SparesUnsafe || inner.HasRetry == false)
-                && (outer.SparesUnsafe || inner.SparesUnsafe),
+            TotalTimeoutSeconds = CombineTotalTimeouts(outer, inner),
+            SkipsUnsafeMethods =
+                (outer.SkipsUnsafeMethods || outer.HasRetry == false)
+                && (inner.SkipsUnsafeMethods || inner.HasRetry == false)
+                && (outer.SkipsUnsafeMethods || inner.SkipsUnsafeMethods),
             IsPresentOrUnknown = outer.IsPresentOrUnknown || inner.IsPresentOrUnknown,
             Locations = inner.Locations.Count == 0 ? outer.Locations : [.. outer.Locations, .. inner.Locations],
         };
 
     /// <summary>Combines two alternatives that are chosen at run time. The result has every feature of either.</summary>
-    public static ResilienceFact Or(this ResilienceFact first, ResilienceFact second)
+    public static ResilienceFact CombineAlternative(this ResilienceFact first, ResilienceFact second)
     {
         var retries = first.HasRetry == true && second.HasRetry == true ? null : first.Retries ?? second.Retries;
-        var totalTimeoutSeconds = first.LimitSeconds == second.LimitSeconds ? first.LimitSeconds : null;
+        var totalTimeoutSeconds = first.TotalTimeoutSeconds == second.TotalTimeoutSeconds ? first.TotalTimeoutSeconds : null;
         var retryRatio = first.RetryRatio == second.RetryRatio ? first.RetryRatio : null;
-        return first.And(second) with
+        return first.CombineNested(second) with
         {
             Retries = retries,
-            LimitSeconds = totalTimeoutSeconds,
+            TotalTimeoutSeconds = totalTimeoutSeconds,
             RetryRatio = retryRatio,
-            SparesUnsafe = first.SparesUnsafe && second.SparesUnsafe,
+            SkipsUnsafeMethods = first.SkipsUnsafeMethods && second.SkipsUnsafeMethods,
         };
     }
 
     /// <summary>Combines alternatives that are chosen at run time. The result is unknown if there are none.</summary>
-    public static ResilienceFact OneOf(this IEnumerable<ResilienceFact> choices, IOperation use)
+    public static ResilienceFact CombineAlternatives(this IEnumerable<ResilienceFact> choices, IOperation use)
     {
         ResilienceFact? sum = null;
         foreach (var choice in choices)
         {
-            sum = sum?.Or(choice) ?? choice;
+            sum = sum?.CombineAlternative(choice) ?? choice;
         }
 
-        return sum ?? Unreadable(use.Syntax.GetLocation());
+        return sum ?? CreateUnknown(use.Syntax.GetLocation());
     }
 
     /// <summary>Reads each origin of a value and combines them as alternatives. A search that is cut short adds an unknown one.</summary>
-    public static ResilienceFact ReadOneOf(
+    public static ResilienceFact ReadOrigins(
         this FlowSearch<IOperation> origins,
         Func<IOperation, ResilienceFact> read,
         IOperation use,
         FlowWalk walk
     )
     {
-        var unreadable = Unreadable(use.Syntax.GetLocation());
-        var fact = walk.Follow(() => origins.GetEnds().Select(read).OneOf(use), unreadable);
-        return origins.IsCutShort ? fact.Or(unreadable) : fact;
+        var unreadable = CreateUnknown(use.Syntax.GetLocation());
+        var fact = walk.Follow(() => origins.GetLeaves().Select(read).CombineAlternatives(use), unreadable);
+        return origins.IsCutShort ? fact.CombineAlternative(unreadable) : fact;
     }
 
-    public static ResilienceFact At(this ResilienceFact fact, Location location) =>
+    public static ResilienceFact WithLocation(this ResilienceFact fact, Location location) =>
         fact.IsPresentOrUnknown ? fact with { Locations = [location] } : fact;
 
     private static int? CombineRetries(ResilienceFact outer, ResilienceFact inner)
@@ -138,11 +138,11 @@ internal static class ResilienceCombination
     /// Returns the total timeout of nested strategies: min(outer timeout, outer attempts × inner timeout). A retry alone has an
     /// infinite timeout, a timeout alone makes one attempt, and every handler is a combination of these.
     /// </summary>
-    private static double? Limit(ResilienceFact outer, ResilienceFact inner)
+    private static double? CombineTotalTimeouts(ResilienceFact outer, ResilienceFact inner)
     {
-        if (inner.LimitSeconds == double.PositiveInfinity)
+        if (inner.TotalTimeoutSeconds == double.PositiveInfinity)
         {
-            return outer.LimitSeconds;
+            return outer.TotalTimeoutSeconds;
         }
 
         int? attempts = outer.HasRetry switch
@@ -151,13 +151,13 @@ internal static class ResilienceCombination
             true => outer.Retries + 1,
             null => null,
         };
-        return outer.LimitSeconds is { } limit && attempts * inner.LimitSeconds is { } repeated
+        return outer.TotalTimeoutSeconds is { } limit && attempts * inner.TotalTimeoutSeconds is { } repeated
             ? Math.Min(limit, repeated)
             : null;
     }
 
     /// <summary>Returns the three-valued OR of two flags, where null means unknown.</summary>
-    private static bool? Either(bool? a, bool? b) => a | b;
+    private static bool? CombineFlags(bool? a, bool? b) => a | b;
 
     /// <summary>Returns the average number of retries per call when every attempt fails.</summary>
     private static double? GetRetriesPerCall(ResilienceFact fact) => fact.HasRetry == true ? fact.RetryRatio ?? fact.Retries : 0;

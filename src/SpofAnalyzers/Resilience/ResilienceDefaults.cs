@@ -9,7 +9,7 @@ internal static class ResilienceDefaults
     private const string FactoryExtensions =
         "Microsoft.Extensions.DependencyInjection.HttpClientFactoryServiceCollectionExtensions";
 
-    private static readonly string[] SetupTypes =
+    private static readonly string[] SetupTypeNames =
     [
         "Microsoft.Extensions.DependencyInjection.IServiceCollection",
         "Microsoft.Extensions.Hosting.IHostApplicationBuilder",
@@ -17,55 +17,62 @@ internal static class ResilienceDefaults
         "Microsoft.AspNetCore.Hosting.IWebHostBuilder",
     ];
 
-    public static ClientDefaults DefaultsInCompilation(
+    public static ClientDefaults FindDefaults(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
         SetupPaths paths,
         CancellationToken cancellationToken
     )
     {
-        var sources = SourceBodies.BodiesInCompilation(context);
-        var found = new Found();
+        var sources = SourceOperations.Get(context);
+        var found = new ClientDefaultsAccumulator();
         foreach (var tree in trees)
         {
-            if (HttpMentions.MentionsInFile(tree, cancellationToken).HandlerHook is { } hook)
+            if (HttpMentions.Get(tree, cancellationToken).HandlerFilterPosition is { } hook)
             {
                 found.AddFact(
-                    ResilienceCombination.Unreadable(Location.Create(tree, tree.GetRoot(cancellationToken).FindToken(hook).Span))
+                    ResilienceCombination.CreateUnknown(
+                        Location.Create(tree, tree.GetRoot(cancellationToken).FindToken(hook).Span)
+                    )
                 );
             }
 
-            foreach (var invocation in Calls(tree, context, cancellationToken))
+            foreach (var invocation in FindCandidateCalls(tree, context, cancellationToken))
             {
-                var operation = sources.At(invocation, cancellationToken);
-                if (operation is null || DevelopmentOnly.Covers(operation))
+                var operation = sources.GetOperation(invocation, cancellationToken);
+                if (operation is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
                 {
                     continue;
                 }
 
                 if (operation is IInvocationOperation call)
                 {
-                    Read(call, found, context, cancellationToken);
+                    AddDefaultsFromCall(call, found, context, cancellationToken);
                 }
-                else if (MayConfigure(invocation, context.Model(tree), context, cancellationToken))
+                else if (MayConfigureAllClients(invocation, context.GetSemanticModel(tree), context, cancellationToken))
                 {
-                    found.AddFact(ResilienceCombination.Unreadable(invocation.GetLocation()));
+                    found.AddFact(ResilienceCombination.CreateUnknown(invocation.GetLocation()));
                 }
             }
         }
 
-        OfLibraries(found, context, paths, cancellationToken);
-        return new(found.Resilience, found.Handlers, found.Foreign);
+        AddDefaultsFromReferencedProjects(found, context, paths, cancellationToken);
+        return new(found.Resilience, found.Handlers, found.ExternalSetupCall);
     }
 
-    private static void OfLibraries(Found found, FactContext context, SetupPaths paths, CancellationToken cancellationToken)
+    private static void AddDefaultsFromReferencedProjects(
+        ClientDefaultsAccumulator found,
+        FactContext context,
+        SetupPaths paths,
+        CancellationToken cancellationToken
+    )
     {
-        foreach (var (node, path) in paths.Into(tree => Calls(tree, context, cancellationToken)))
+        foreach (var (node, path) in paths.FindInReferencedProjects(tree => FindCandidateCalls(tree, context, cancellationToken)))
         {
             if (
                 path.IsDevelopmentOnly
-                || SourceBodies.BodiesInCompilation(context).At(node, cancellationToken) is not { } operation
-                || DevelopmentOnly.Covers(operation)
+                || SourceOperations.Get(context).GetOperation(node, cancellationToken) is not { } operation
+                || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             )
             {
                 continue;
@@ -73,41 +80,42 @@ internal static class ResilienceDefaults
 
             if (operation is IInvocationOperation call)
             {
-                Read(call, found, context.Through(path.Arguments), cancellationToken);
+                AddDefaultsFromCall(call, found, context.WithArguments(path.Arguments), cancellationToken);
             }
-            else if (IsDefault(node))
+            else if (IsConfigureDefaultsCall(node))
             {
-                found.AddFact(ResilienceCombination.Unreadable(node.GetLocation()));
+                found.AddFact(ResilienceCombination.CreateUnknown(node.GetLocation()));
             }
         }
 
         foreach (
             var node in context
-                .Sources.Referenced.SelectMany(l => l.SyntaxTrees)
-                .SelectMany(t => Calls(t, context, cancellationToken))
-                .Where(IsDefault)
+                .Sources.ReferencedCompilations.SelectMany(l => l.SyntaxTrees)
+                .SelectMany(t => FindCandidateCalls(t, context, cancellationToken))
+                .Where(IsConfigureDefaultsCall)
         )
         {
-            if (paths.RunsOnItsOwn(node))
+            if (paths.RunsIndependentlyOfOtherProjects(node))
             {
-                found.AddFact(ResilienceCombination.Unreadable(node.GetLocation()));
+                found.AddFact(ResilienceCombination.CreateUnknown(node.GetLocation()));
             }
         }
     }
 
-    private static bool IsDefault(InvocationExpressionSyntax call) => TreeNames.NameOf(call) == "ConfigureHttpClientDefaults";
+    private static bool IsConfigureDefaultsCall(InvocationExpressionSyntax call) =>
+        SyntaxNameIndex.GetSimpleName(call) == "ConfigureHttpClientDefaults";
 
-    private static IEnumerable<InvocationExpressionSyntax> Calls(
+    private static IEnumerable<InvocationExpressionSyntax> FindCandidateCalls(
         SyntaxTree tree,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        foreach (var position in HttpMentions.MentionsInFile(tree, cancellationToken).Wrappers)
+        foreach (var position in HttpMentions.Get(tree, cancellationToken).DefaultsCalls)
         {
             if (
                 tree.GetRoot(cancellationToken).FindToken(position).Parent is SimpleNameSyntax name
-                && TreeNames.InvocationOf(name) is { } call
+                && SyntaxNameIndex.GetInvocation(name) is { } call
             )
             {
                 yield return call;
@@ -116,58 +124,64 @@ internal static class ResilienceDefaults
 
         foreach (var method in context.Options.ResilienceMethods)
         {
-            foreach (var call in TreeNames.NamesInFile(tree, cancellationToken).Calls(method))
+            foreach (var call in SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(method))
             {
                 yield return call;
             }
         }
     }
 
-    private static void Read(IInvocationOperation call, Found found, FactContext context, CancellationToken cancellationToken)
+    private static void AddDefaultsFromCall(
+        IInvocationOperation call,
+        ClientDefaultsAccumulator found,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var method = call.TargetMethod;
-        if (method.Name == "ConfigureHttpClientDefaults" && context.Is(method.ContainingType, FactoryExtensions))
+        if (method.Name == "ConfigureHttpClientDefaults" && context.IsType(method.ContainingType, FactoryExtensions))
         {
-            if (call.Arguments.Argument("configure") is { } configure)
+            if (call.Arguments.FindArgument("configure") is { } configure)
             {
-                found.AddFact(ReadConfigure(configure, found.Handlers, context, cancellationToken));
+                found.AddFact(ReadConfigureDelegate(configure, found.Handlers, context, cancellationToken));
             }
 
             return;
         }
 
-        if (!Array.Exists(SetupTypes, t => context.IsOrInherits(call.Receiver()?.Core().Type, t)))
+        if (!Array.Exists(SetupTypeNames, t => context.IsOrInherits(call.GetReceiver()?.UnwrapConversionsAndAwaits().Type, t)))
         {
             return;
         }
 
         var mayConfigure =
-            ResilienceNames.IsServiceDefaults(method.Name) || (ResilienceNames.Speaks(method.Name) && !IsKnownLibrary(method));
+            ResilienceNames.IsServiceDefaults(method.Name)
+            || (ResilienceNames.SuggestsResilience(method.Name) && !IsKnownLibrary(method));
         if (
             context.Options.ResilienceMethods.Contains(method.Name)
-            || (mayConfigure && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is null)
+            || (mayConfigure && SourceOperations.Get(context).GetMethodBody(method, cancellationToken) is null)
         )
         {
-            found.AddFact(ResilienceCombination.Unreadable(call.Syntax.GetLocation()));
-            found.Foreign ??= call;
+            found.AddFact(ResilienceCombination.CreateUnknown(call.Syntax.GetLocation()));
+            found.ExternalSetupCall ??= call;
         }
     }
 
     /// <summary>Returns true for an unbound setup call whose name suggests that it adds resilience to every client.</summary>
-    private static bool MayConfigure(
+    private static bool MayConfigureAllClients(
         InvocationExpressionSyntax call,
         SemanticModel model,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        TreeNames.NameOf(call) is { } name
+        SyntaxNameIndex.GetSimpleName(call) is { } name
         && (
-            IsDefault(call)
+            IsConfigureDefaultsCall(call)
             || ResilienceNames.IsServiceDefaults(name)
             || (
-                ResilienceNames.Speaks(name)
-                && UnboundCalls.Receiver(call, model, cancellationToken) is { } receiver
-                && Array.Exists(SetupTypes, t => context.IsOrInherits(receiver, t))
+                ResilienceNames.SuggestsResilience(name)
+                && UnboundCalls.GetReceiverTypeOfUnknownCall(call, model, cancellationToken) is { } receiver
+                && Array.Exists(SetupTypeNames, t => context.IsOrInherits(receiver, t))
             )
         );
 
@@ -181,68 +195,68 @@ internal static class ResilienceDefaults
             || assembly.StartsWith("Polly", StringComparison.Ordinal);
     }
 
-    private static ResilienceFact ReadConfigure(
+    private static ResilienceFact ReadConfigureDelegate(
         IOperation configure,
         List<HandlerStep> handlers,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var sources = SourceBodies.BodiesInCompilation(context);
-        var parameter = Parameter(configure.Core());
-        if (parameter is null || sources.OfDelegate(configure, cancellationToken) is not { } body)
+        var sources = SourceOperations.Get(context);
+        var parameter = GetFirstParameter(configure.UnwrapConversionsAndAwaits());
+        if (parameter is null || sources.GetDelegateBody(configure, cancellationToken) is not { } body)
         {
-            return ResilienceCombination.Unreadable(configure.Syntax.GetLocation());
+            return ResilienceCombination.CreateUnknown(configure.Syntax.GetLocation());
         }
 
         if (
             body.Descendants()
                 .Any(o =>
                     o is IInvalidOperation { Syntax: InvocationExpressionSyntax unbound }
-                    && TreeNames.NameOf(unbound) is { } name
-                    && ResilienceNames.Speaks(name)
+                    && SyntaxNameIndex.GetSimpleName(unbound) is { } name
+                    && ResilienceNames.SuggestsResilience(name)
                 )
         )
         {
-            return ResilienceCombination.Unreadable(configure.Syntax.GetLocation());
+            return ResilienceCombination.CreateUnknown(configure.Syntax.GetLocation());
         }
 
-        var sum = ResilienceFact.Nothing;
-        foreach (var member in BuilderChain.Members(parameter, body, context, cancellationToken))
+        var sum = ResilienceFact.None;
+        foreach (var member in BuilderChain.FindCalls(parameter, body, context, cancellationToken))
         {
             var effect = ChainResilience.Read(member, context, cancellationToken);
-            HandlerStep.Take(member, effect, handlers, context);
-            if (effect.RemovesAll)
+            HandlerStep.ApplyBuilderCall(member, effect, handlers, context);
+            if (effect.RemovesAllHandlers)
             {
-                sum = ResilienceFact.Nothing;
+                sum = ResilienceFact.None;
             }
-            else if (effect.Adds is { } added)
+            else if (effect.AddedResilience is { } added)
             {
-                sum = sum.And(added);
+                sum = sum.CombineNested(added);
             }
         }
 
         return sum;
     }
 
-    private static IParameterSymbol? Parameter(IOperation function) =>
+    private static IParameterSymbol? GetFirstParameter(IOperation function) =>
         function switch
         {
-            IDelegateCreationOperation creation => Parameter(creation.Target),
+            IDelegateCreationOperation creation => GetFirstParameter(creation.Target),
             IAnonymousFunctionOperation lambda => lambda.Symbol.Parameters.FirstOrDefault(),
             IMethodReferenceOperation method => method.Method.OriginalDefinition.Parameters.FirstOrDefault(),
             _ => null,
         };
 
     /// <summary>Accumulates the defaults during the search.</summary>
-    private sealed class Found
+    private sealed class ClientDefaultsAccumulator
     {
-        public ResilienceFact Resilience { get; private set; } = ResilienceFact.Nothing;
+        public ResilienceFact Resilience { get; private set; } = ResilienceFact.None;
 
         public List<HandlerStep> Handlers { get; } = [];
 
-        public IInvocationOperation? Foreign { get; set; }
+        public IInvocationOperation? ExternalSetupCall { get; set; }
 
-        public void AddFact(ResilienceFact more) => Resilience = Resilience.And(more);
+        public void AddFact(ResilienceFact more) => Resilience = Resilience.CombineNested(more);
     }
 }

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Resilience;
 /// <summary>Describes the resilience strategies of a client and their source locations. A null property is unknown.</summary>
 internal sealed record ResilienceFact
 {
-    public static ResilienceFact Nothing { get; } =
+    public static ResilienceFact None { get; } =
         new()
         {
             HasRetry = false,
@@ -11,7 +11,7 @@ internal sealed record ResilienceFact
             HasCircuitBreaker = false,
             HasHedging = false,
             HasFallback = false,
-            LimitSeconds = double.PositiveInfinity,
+            TotalTimeoutSeconds = double.PositiveInfinity,
         };
 
     public bool? HasRetry { get; init; }
@@ -36,10 +36,10 @@ internal sealed record ResilienceFact
     /// The timeout in seconds of a call with all its attempts, excluding the delays between them. It is infinite if there is no
     /// timeout, and null if unknown.
     /// </summary>
-    public double? LimitSeconds { get; init; }
+    public double? TotalTimeoutSeconds { get; init; }
 
     /// <summary>True if POST, PUT, PATCH and DELETE requests are not retried.</summary>
-    public bool SparesUnsafe { get; init; }
+    public bool SkipsUnsafeMethods { get; init; }
 
     /// <summary>True if resilience is present or cannot be ruled out, as with an external wrapper. Rules then report nothing.</summary>
     public bool IsPresentOrUnknown { get; init; }

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Resilience;
 /// <summary>Recognizes names that suggest resilience. These heuristics apply only if the source is unavailable.</summary>
 internal static class ResilienceNames
 {
-    private static readonly string[] Words =
+    private static readonly string[] ResilienceWordStems =
     [
         "resilien",
         "retry",
@@ -16,7 +16,8 @@ internal static class ResilienceNames
         "circuit",
     ];
 
-    public static bool Speaks(string name) => Array.Exists(Words, w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+    public static bool SuggestsResilience(string name) =>
+        Array.Exists(ResilienceWordStems, w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 
     /// <summary>Returns true for names such as <c>AddServiceDefaults</c> and <c>AddContosoServiceDefaults</c>.</summary>
     public static bool IsServiceDefaults(string name) => name.IndexOf("ServiceDefaults", StringComparison.Ordinal) >= 0;

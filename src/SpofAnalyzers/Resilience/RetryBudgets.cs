@@ -8,56 +8,69 @@ internal static class RetryBudgets
     /// <summary>The default retries per call. Measured with 11.0.1: 20 concurrent calls send 22 requests.</summary>
     public const double DefaultRatio = 0.1;
 
-    public const string Switch = "UseBudgetedRetries";
+    public const string EnablingMethodName = "UseBudgetedRetries";
 
     /// <summary>Returns the retry ratio that setup code assigns to the options, or null if it enables no budget.</summary>
-    public static double? InCode(IOperation setup)
+    public static double? GetRatioFromSetupCode(IOperation setup)
     {
-        if (setup.AssignmentsTo("RetryRatio").LastOrDefault(a => !DevelopmentOnly.Covers(a)) is { } assignment)
+        if (
+            setup.FindPropertyAssignments("RetryRatio").LastOrDefault(a => !DevelopmentOnlyCode.IsDevelopmentOnly(a)) is
+            { } assignment
+        )
         {
             return assignment.Value.ConstantValue.Value as double? ?? DefaultRatio;
         }
 
         var enablesBudget =
-            setup.AssignmentsTo("RetryBudget").Any(a => a.Value.Core() is IObjectCreationOperation)
-            || setup.DescendantsAndSelf().Any(o => o is IInvocationOperation { TargetMethod.Name: Switch });
+            setup
+                .FindPropertyAssignments("RetryBudget")
+                .Any(a => a.Value.UnwrapConversionsAndAwaits() is IObjectCreationOperation)
+            || setup.DescendantsAndSelf().Any(o => o is IInvocationOperation { TargetMethod.Name: EnablingMethodName });
         return enablesBudget ? DefaultRatio : null;
     }
 
     /// <summary>Returns the retry ratio of options that are created inline or configured through a local, or null.</summary>
-    public static double? OfOptions(IOperation options)
+    public static double? GetRatioFromOptions(IOperation options)
     {
-        if (options.Core() is not ILocalReferenceOperation local)
+        if (options.UnwrapConversionsAndAwaits() is not ILocalReferenceOperation local)
         {
-            return InCode(options);
+            return GetRatioFromSetupCode(options);
         }
 
         var uses = local
-            .Root()
+            .GetRootOperation()
             .Descendants()
             .OfType<ILocalReferenceOperation>()
             .Where(use => SymbolEqualityComparer.Default.Equals(use.Local, local.Local));
         var setups = uses.Select(use =>
-                use.Ancestors().FirstOrDefault(a => a is IInvocationOperation or ISimpleAssignmentOperation)
+                use.GetAncestors().FirstOrDefault(a => a is IInvocationOperation or ISimpleAssignmentOperation)
             )
-            .Where(setup => setup is ISimpleAssignmentOperation or IInvocationOperation { TargetMethod.Name: Switch });
+            .Where(setup =>
+                setup is ISimpleAssignmentOperation or IInvocationOperation { TargetMethod.Name: EnablingMethodName }
+            );
         return setups
-            .Prepend(LocalWrites.Single(local))
+            .Prepend(LocalWrites.GetSingleValue(local))
             .OfType<IOperation>()
-            .Select(InCode)
+            .Select(GetRatioFromSetupCode)
             .LastOrDefault(ratio => ratio is not null);
     }
 
     /// <summary>Returns the retry ratio in the section of a standard handler, or null if the library version has no budgets.</summary>
-    public static double? InSection(IOperation section, FactContext context, CancellationToken cancellationToken) =>
-        context.Type("Microsoft.Extensions.Http.Resilience.HttpRetryBudgetOptions") is null
+    public static double? GetRatioFromSection(IOperation section, FactContext context, CancellationToken cancellationToken) =>
+        context.GetTypeByMetadataName("Microsoft.Extensions.Http.Resilience.HttpRetryBudgetOptions") is null
             ? null
-            : Number(section, "Retry:RetryBudget:RetryRatio", context, cancellationToken);
+            : GetConfiguredNumber(section, "Retry:RetryBudget:RetryRatio", context, cancellationToken);
 
     /// <summary>Returns the numeric value of a key if all environments that set it agree; otherwise null.</summary>
-    public static double? Number(IOperation section, string key, FactContext context, CancellationToken cancellationToken) =>
+    public static double? GetConfiguredNumber(
+        IOperation section,
+        string key,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         ValueFlow.GetSection(section, context, cancellationToken) is { } name
-        && context.Configuration.Lookup(ConfigurationReads.Join(name, key)).Select(v => v.Value).Distinct().ToList() is [var text]
+        && context.Configuration.GetValues(ConfigurationApi.CombineKeys(name, key)).Select(v => v.Value).Distinct().ToList()
+            is [var text]
         && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             ? number
             : null;

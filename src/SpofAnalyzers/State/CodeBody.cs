@@ -8,7 +8,7 @@ internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operat
     /// <summary>
     /// Returns the member body, initializer or top-level program that contains a node, or null if there is none.
     /// </summary>
-    public static SyntaxNode? RootAround(SyntaxNode node)
+    public static SyntaxNode? FindEnclosingRoot(SyntaxNode node)
     {
         for (var n = node; n is not null; n = n.Parent)
         {
@@ -35,7 +35,7 @@ internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operat
         return null;
     }
 
-    /// <summary>Binds a root that <see cref="RootAround"/> returned. Returns null if the code cannot be bound.</summary>
+    /// <summary>Binds a root that <see cref="FindEnclosingRoot"/> returned. Returns null if the code cannot be bound.</summary>
     public static CodeBody? Bind(SyntaxNode root, SemanticModel model, CancellationToken cancellationToken)
     {
         var owner = root switch
@@ -51,5 +51,6 @@ internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operat
     }
 
     /// <summary>Returns the property or event of an accessor. Returns any other symbol unchanged.</summary>
-    public static ISymbol Named(ISymbol owner) => owner is IMethodSymbol { AssociatedSymbol: { } property } ? property : owner;
+    public static ISymbol GetAssociatedMemberOrSelf(ISymbol owner) =>
+        owner is IMethodSymbol { AssociatedSymbol: { } property } ? property : owner;
 }

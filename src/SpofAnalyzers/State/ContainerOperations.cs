@@ -24,9 +24,9 @@ internal enum ContainerOperation
 /// <summary>Classifies collection methods by name. The caller must check that the receiver is a collection.</summary>
 internal static class ContainerOperations
 {
-    public static ContainerOperation OperationOfMethod(string method)
+    public static ContainerOperation ClassifyMethod(string methodName)
     {
-        switch (method)
+        switch (methodName)
         {
             case "Add"
             or "TryAdd"
@@ -83,24 +83,25 @@ internal static class ContainerOperations
     }
 
     /// <summary>Returns true if the method reads the current value of a key or tests whether it is present.</summary>
-    public static bool IsLookup(string method) => method is "TryGetValue" or "ContainsKey" or "GetValueOrDefault" or "Contains";
+    public static bool IsLookupMethod(string methodName) =>
+        methodName is "TryGetValue" or "ContainsKey" or "GetValueOrDefault" or "Contains";
 
     /// <summary>
     /// Returns true for a mutable collection, channel reader or channel writer, whose methods can be classified.
     /// </summary>
-    public static bool IsReceiver(ITypeSymbol? type) =>
-        type is not null && (StateContainer.ContainerOfType(type) is not null || IsChannelEnd(type));
+    public static bool IsContainerOrChannelEnd(ITypeSymbol? type) =>
+        type is not null && (StateContainer.FromType(type) is not null || IsChannelReaderOrWriter(type));
 
-    public static bool IsChannelEnd(ITypeSymbol type) =>
-        type.Name is "ChannelWriter" or "ChannelReader" && IsBaseClassLibrary(type);
+    public static bool IsChannelReaderOrWriter(ITypeSymbol type) =>
+        type.Name is "ChannelWriter" or "ChannelReader" && IsBaseClassLibraryType(type);
 
-    public static bool IsBaseClassLibrary(ITypeSymbol type) => type.IsInNamespace("System");
+    public static bool IsBaseClassLibraryType(ITypeSymbol type) => type.IsInNamespace("System");
 
     /// <summary>Returns true if the type configures a channel to drop items when full, so losing items is intended.</summary>
-    public static bool DropsItems(INamedTypeSymbol owner, CancellationToken cancellationToken) =>
-        owner.DeclaringSyntaxReferences.Any(r => MentionsDrop(r.GetSyntax(cancellationToken)));
+    public static bool UsesDroppingChannel(INamedTypeSymbol owner, CancellationToken cancellationToken) =>
+        owner.DeclaringSyntaxReferences.Any(r => MentionsDropMode(r.GetSyntax(cancellationToken)));
 
-    public static bool MentionsDrop(SyntaxNode node) =>
+    public static bool MentionsDropMode(SyntaxNode node) =>
         node.DescendantNodes()
             .OfType<IdentifierNameSyntax>()
             .Any(n => n.Identifier.ValueText is "DropOldest" or "DropNewest" or "DropWrite");

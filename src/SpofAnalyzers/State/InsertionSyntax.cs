@@ -5,7 +5,7 @@ internal static class InsertionSyntax
 {
     public static bool MayInsert(IdentifierNameSyntax name)
     {
-        var node = Target(name);
+        var node = GetMemberExpression(name);
         switch (node.Parent)
         {
             case AssignmentExpressionSyntax assignment:
@@ -20,10 +20,10 @@ internal static class InsertionSyntax
                         };
 
             case MemberAccessExpressionSyntax access when access.Expression == node:
-                return access.Name.Identifier.ValueText is var member && (member == "Writer" || Inserts(member));
+                return access.Name.Identifier.ValueText is var member && (member == "Writer" || IsInsertionMethod(member));
 
             case ElementAccessExpressionSyntax element when element.Expression == node:
-                return IsChanged(element);
+                return MayModifyElement(element);
 
             case ConditionalAccessExpressionSyntax access:
                 return access.Expression == node;
@@ -33,13 +33,13 @@ internal static class InsertionSyntax
         }
     }
 
-    private static bool Inserts(string method) =>
-        ContainerOperations.OperationOfMethod(method)
+    private static bool IsInsertionMethod(string methodName) =>
+        ContainerOperations.ClassifyMethod(methodName)
             is ContainerOperation.Insert
                 or ContainerOperation.GetOrAdd
                 or ContainerOperation.Update;
 
-    private static bool IsChanged(ElementAccessExpressionSyntax element) =>
+    private static bool MayModifyElement(ElementAccessExpressionSyntax element) =>
         element.Parent switch
         {
             AssignmentExpressionSyntax assignment => assignment.Left == element,
@@ -53,16 +53,17 @@ internal static class InsertionSyntax
     /// Returns the whole expression that refers to the member, including its qualifier, parentheses, <c>!</c> and lazy
     /// initialization (<c>_items ??= []</c>).
     /// </summary>
-    private static SyntaxNode Target(IdentifierNameSyntax name)
+    private static SyntaxNode GetMemberExpression(IdentifierNameSyntax name)
     {
-        SyntaxNode node = TreeNames.Qualified(name);
+        SyntaxNode node = SyntaxNameIndex.GetMemberAccessOrSelf(name);
         while (
             node.Parent
                 is ParenthesizedExpressionSyntax
                     or PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression }
             || (
-                node.Parent is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } made
-                && made.Left == node
+                node.Parent
+                    is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } lazyInitialization
+                && lazyInitialization.Left == node
             )
         )
         {

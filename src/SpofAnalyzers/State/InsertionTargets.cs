@@ -9,7 +9,7 @@ namespace SpofAnalyzers.State;
 /// </summary>
 internal sealed class InsertionTargets
 {
-    private static readonly ConditionalWeakTable<SyntaxTree, InsertionTargets> Known = new();
+    private static readonly ConditionalWeakTable<SyntaxTree, InsertionTargets> TargetsByTree = new();
 
     private readonly (string Name, int Position)[] _targets;
 
@@ -21,19 +21,19 @@ internal sealed class InsertionTargets
                 .Select(n => (n.Identifier.ValueText, n.SpanStart)),
         ];
 
-    public static InsertionTargets TargetsInFile(SyntaxTree tree, CancellationToken cancellationToken)
+    public static InsertionTargets GetOrCreate(SyntaxTree tree, CancellationToken cancellationToken)
     {
-        if (!Known.TryGetValue(tree, out var targets))
+        if (!TargetsByTree.TryGetValue(tree, out var targets))
         {
-            var made = new InsertionTargets(tree.GetRoot(cancellationToken));
-            targets = Known.GetValue(tree, _ => made);
+            var created = new InsertionTargets(tree.GetRoot(cancellationToken));
+            targets = TargetsByTree.GetValue(tree, _ => created);
         }
 
         return targets;
     }
 
     /// <summary>Returns the target names that are inside the span.</summary>
-    public IEnumerable<string> Within(TextSpan span)
+    public IEnumerable<string> GetNamesInSpan(TextSpan span)
     {
         foreach (var (name, position) in _targets)
         {

@@ -2,57 +2,56 @@ namespace SpofAnalyzers.State;
 
 /// <summary>Describes a mutable collection type.</summary>
 /// <param name="Shape">The kind of collection: map, queue or list.</param>
-/// <param name="Key">The key type of a map, or null for other collections.</param>
-/// <param name="Element">The value type of a map, or the item type of another collection.</param>
-internal sealed record StateContainer(StateShape Shape, ITypeSymbol? Key, ITypeSymbol Element)
+/// <param name="KeyType">The key type of a map, or null for other collections.</param>
+/// <param name="ElementType">The value type of a map, or the item type of another collection.</param>
+internal sealed record StateContainer(StateShape Shape, ITypeSymbol? KeyType, ITypeSymbol ElementType)
 {
-    private const string Generic = "System.Collections.Generic";
-    private const string Concurrent = "System.Collections.Concurrent";
+    private const string GenericCollectionsNamespace = "System.Collections.Generic";
+    private const string ConcurrentCollectionsNamespace = "System.Collections.Concurrent";
 
     /// <summary>The mutable .NET collections by simple name. <c>Element</c> is the index of the element type argument.</summary>
-    private static readonly Dictionary<string, (string Namespace, int Arity, StateShape Shape, int Element)> Known = new(
-        StringComparer.Ordinal
-    )
-    {
-        ["Dictionary"] = (Generic, 2, StateShape.Map, 1),
-        ["IDictionary"] = (Generic, 2, StateShape.Map, 1),
-        ["SortedDictionary"] = (Generic, 2, StateShape.Map, 1),
-        ["SortedList"] = (Generic, 2, StateShape.Map, 1),
-        ["OrderedDictionary"] = (Generic, 2, StateShape.Map, 1),
-        ["ConcurrentDictionary"] = (Concurrent, 2, StateShape.Map, 1),
-        ["List"] = (Generic, 1, StateShape.List, 0),
-        ["IList"] = (Generic, 1, StateShape.List, 0),
-        ["ICollection"] = (Generic, 1, StateShape.List, 0),
-        ["HashSet"] = (Generic, 1, StateShape.List, 0),
-        ["SortedSet"] = (Generic, 1, StateShape.List, 0),
-        ["ISet"] = (Generic, 1, StateShape.List, 0),
-        ["LinkedList"] = (Generic, 1, StateShape.List, 0),
-        ["Queue"] = (Generic, 1, StateShape.Queue, 0),
-        ["Stack"] = (Generic, 1, StateShape.Queue, 0),
-        ["PriorityQueue"] = (Generic, 2, StateShape.Queue, 0),
-        ["ConcurrentQueue"] = (Concurrent, 1, StateShape.Queue, 0),
-        ["ConcurrentStack"] = (Concurrent, 1, StateShape.Queue, 0),
-        ["ConcurrentBag"] = (Concurrent, 1, StateShape.Queue, 0),
-        ["BlockingCollection"] = (Concurrent, 1, StateShape.Queue, 0),
-        ["IProducerConsumerCollection"] = (Concurrent, 1, StateShape.Queue, 0),
-        ["Channel"] = ("System.Threading.Channels", 1, StateShape.Queue, 0),
-    };
+    private static readonly Dictionary<string, (string Namespace, int Arity, StateShape Shape, int Element)> KnownCollections =
+        new(StringComparer.Ordinal)
+        {
+            ["Dictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+            ["IDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+            ["SortedDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+            ["SortedList"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+            ["OrderedDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+            ["ConcurrentDictionary"] = (ConcurrentCollectionsNamespace, 2, StateShape.Map, 1),
+            ["List"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+            ["IList"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+            ["ICollection"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+            ["HashSet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+            ["SortedSet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+            ["ISet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+            ["LinkedList"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+            ["Queue"] = (GenericCollectionsNamespace, 1, StateShape.Queue, 0),
+            ["Stack"] = (GenericCollectionsNamespace, 1, StateShape.Queue, 0),
+            ["PriorityQueue"] = (GenericCollectionsNamespace, 2, StateShape.Queue, 0),
+            ["ConcurrentQueue"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+            ["ConcurrentStack"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+            ["ConcurrentBag"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+            ["BlockingCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+            ["IProducerConsumerCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+            ["Channel"] = ("System.Threading.Channels", 1, StateShape.Queue, 0),
+        };
 
     /// <summary>Returns true if a generic type with this simple name may be a mutable collection and is worth binding.</summary>
-    public static bool IsKnownName(string simpleName) => Known.ContainsKey(simpleName);
+    public static bool IsKnownCollectionName(string simpleName) => KnownCollections.ContainsKey(simpleName);
 
     /// <summary>
     /// Describes a mutable collection type. Returns null for other types, including immutable and read-only ones.
     /// </summary>
-    public static StateContainer? ContainerOfType(ITypeSymbol type) =>
+    public static StateContainer? FromType(ITypeSymbol type) =>
         type switch
         {
             IArrayTypeSymbol { Rank: 1 } array => new(StateShape.List, null, array.ElementType),
             INamedTypeSymbol { IsGenericType: true } named
-                when Known.TryGetValue(named.Name, out var known)
+                when KnownCollections.TryGetValue(named.Name, out var known)
                     && known.Arity == named.Arity
                     && named.ContainingType is null
-                    && IsNamespace(named.ContainingNamespace, known.Namespace) => new(
+                    && HasNamespaceName(named.ContainingNamespace, known.Namespace) => new(
                 known.Shape,
                 known.Shape == StateShape.Map ? named.TypeArguments[0] : null,
                 named.TypeArguments[known.Element]
@@ -60,7 +59,7 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? Key, ITypeS
             _ => null,
         };
 
-    private static bool IsNamespace(INamespaceSymbol? symbol, string name)
+    private static bool HasNamespaceName(INamespaceSymbol? symbol, string name)
     {
         var end = name.Length;
         for (; symbol is { IsGlobalNamespace: false }; symbol = symbol.ContainingNamespace)

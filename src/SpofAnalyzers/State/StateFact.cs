@@ -27,7 +27,7 @@ internal sealed record StateFact
     public required StateTier Tier { get; init; }
 
     /// <summary>True for a collection whose name and uses do not indicate that it caches data stored elsewhere.</summary>
-    public bool IsOriginal { get; init; }
+    public bool IsSourceOfTruth { get; init; }
 
     public StateShape Shape { get; init; }
 
@@ -35,20 +35,20 @@ internal sealed record StateFact
     public required string Description { get; init; }
 
     /// <summary>A display name for the stored items, by default the element type, map value type or scalar type.</summary>
-    public string Element { get; init; } = "";
+    public string ElementDescription { get; init; } = "";
 
     /// <summary>The location of the member's declaration.</summary>
     public required Location Location { get; init; }
 
-    public Location? Insertion { get; init; }
+    public Location? InsertionLocation { get; init; }
 
-    public Location? Removal { get; init; }
+    public Location? RemovalLocation { get; init; }
 
     /// <summary>
     /// The names of other assemblies that register the containing type as a singleton. Empty if the type's own project registers
     /// it, or if the member is static.
     /// </summary>
-    public IReadOnlyList<string> RegisteredBy { get; init; } = [];
+    public IReadOnlyList<string> RegisteringAssemblies { get; init; } = [];
 
     /// <summary>
     /// True if a hosted service in the same compilation removes the items, which means that they are pending work.

@@ -15,89 +15,89 @@ internal sealed class StateIndex
     private StateIndex(FactContext context)
     {
         Context = context;
-        Content = new DomainContent(context);
+        DomainTypes = new DomainTypeClassifier(context);
     }
 
     public FactContext Context { get; }
 
-    public DomainContent Content { get; }
+    public DomainTypeClassifier DomainTypes { get; }
 
-    public static StateIndex StateInCompilation(FactContext context) => context.GetOrCreate(c => new StateIndex(c));
+    public static StateIndex GetOrCreate(FactContext context) => context.GetOrCreate(c => new StateIndex(c));
 
     /// <summary>
     /// Returns the constructed forms of the type that are singletons, directly or through a derived type. Returns an empty list
     /// if the type is not a singleton.
     /// </summary>
-    public IReadOnlyList<INamedTypeSymbol> SingletonForms(INamedTypeSymbol type, CancellationToken cancellationToken)
+    public IReadOnlyList<INamedTypeSymbol> GetSingletonTypes(INamedTypeSymbol type, CancellationToken cancellationToken)
     {
         if (IsMarkedSingleton(type))
         {
             return [type];
         }
 
-        if (Singletons(Context.Compilation, cancellationToken).TryGetValue(type.OriginalDefinition, out var constructedTypes))
+        if (GetSingletons(Context.Compilation, cancellationToken).TryGetValue(type.OriginalDefinition, out var constructedTypes))
         {
             return constructedTypes;
         }
 
-        return RegisteredOnlyBy(type, cancellationToken).Count > 0 ? [type] : [];
+        return GetExternalRegisteringAssemblies(type, cancellationToken).Count > 0 ? [type] : [];
     }
 
     /// <summary>
     /// Returns the names of the assemblies that register a library's type as a singleton. Returns an empty list if the library
     /// registers the type itself.
     /// </summary>
-    public IReadOnlyList<string> RegisteredOnlyBy(INamedTypeSymbol type, CancellationToken cancellationToken) =>
-        IsMarkedSingleton(type) || Singletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition)
+    public IReadOnlyList<string> GetExternalRegisteringAssemblies(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        IsMarkedSingleton(type) || GetSingletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition)
             ? []
             :
             [
                 .. Context
-                    .Sources.Users.Where(user =>
-                        user.SyntaxTrees.Any(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(type.Name))
-                        && Singletons(user, cancellationToken).ContainsKey(type.OriginalDefinition)
+                    .Sources.ReferencingCompilations.Where(user =>
+                        user.SyntaxTrees.Any(t => FileWordFilter.Get(t, cancellationToken).MayMention(type.Name))
+                        && GetSingletons(user, cancellationToken).ContainsKey(type.OriginalDefinition)
                     )
                     .Select(user => user.Assembly.Name),
             ];
 
     /// <summary>
     /// Returns the member names that appear syntactically as the target of an insertion. Searches the type for all
-    /// <paramref name="names"/>, and the rest of the compilation for <paramref name="reachable"/>.
+    /// <paramref name="names"/>, and the rest of the compilation for <paramref name="nonPrivateNames"/>.
     /// </summary>
-    public HashSet<string> InsertedNames(
+    public HashSet<string> FindInsertionTargetNames(
         INamedTypeSymbol type,
         ISet<string> names,
-        ISet<string> reachable,
+        ISet<string> nonPrivateNames,
         CancellationToken cancellationToken
     )
     {
         var inserted = new HashSet<string>(StringComparer.Ordinal);
         foreach (var reference in type.DeclaringSyntaxReferences)
         {
-            Collect(reference.SyntaxTree, reference.Span, names);
+            AddInsertionTargets(reference.SyntaxTree, reference.Span, names);
         }
 
-        if (reachable.Any(n => !inserted.Contains(n)))
+        if (nonPrivateNames.Any(n => !inserted.Contains(n)))
         {
-            foreach (var tree in TreesNaming(type, reachable, cancellationToken))
+            foreach (var tree in FindTreesThatMayMention(type, nonPrivateNames, cancellationToken))
             {
-                Collect(tree, new TextSpan(0, tree.Length), reachable);
+                AddInsertionTargets(tree, new TextSpan(0, tree.Length), nonPrivateNames);
             }
         }
 
         return inserted;
 
-        void Collect(SyntaxTree tree, TextSpan span, ISet<string> wanted) =>
-            inserted.UnionWith(InsertionTargets.TargetsInFile(tree, cancellationToken).Within(span).Where(wanted.Contains));
+        void AddInsertionTargets(SyntaxTree tree, TextSpan span, ISet<string> wanted) =>
+            inserted.UnionWith(InsertionTargets.GetOrCreate(tree, cancellationToken).GetNamesInSpan(span).Where(wanted.Contains));
     }
 
     /// <summary>Returns the code bodies inside the type that mention one of the names.</summary>
-    public IEnumerable<CodeBody> BodiesOf(INamedTypeSymbol type, ISet<string> names, CancellationToken cancellationToken)
+    public IEnumerable<CodeBody> FindBodiesInType(INamedTypeSymbol type, ISet<string> names, CancellationToken cancellationToken)
     {
         foreach (var reference in type.DeclaringSyntaxReferences)
         {
             var node = reference.GetSyntax(cancellationToken);
-            foreach (var body in Bodies(node, names, cancellationToken))
+            foreach (var body in BindBodiesThatMention(node, names, cancellationToken))
             {
                 yield return body;
             }
@@ -105,14 +105,18 @@ internal sealed class StateIndex
     }
 
     /// <summary>Returns the code bodies outside the type that mention one of the names.</summary>
-    public IEnumerable<CodeBody> BodiesElsewhere(INamedTypeSymbol type, ISet<string> names, CancellationToken cancellationToken)
+    public IEnumerable<CodeBody> FindBodiesOutsideType(
+        INamedTypeSymbol type,
+        ISet<string> names,
+        CancellationToken cancellationToken
+    )
     {
-        var own = type.DeclaringSyntaxReferences;
-        foreach (var tree in TreesNaming(type, names, cancellationToken))
+        var declarations = type.DeclaringSyntaxReferences;
+        foreach (var tree in FindTreesThatMayMention(type, names, cancellationToken))
         {
-            var spans = own.Where(r => r.SyntaxTree == tree).Select(r => r.Span).ToArray();
+            var spans = declarations.Where(r => r.SyntaxTree == tree).Select(r => r.Span).ToArray();
             foreach (
-                var body in Bodies(tree.GetRoot(cancellationToken), names, cancellationToken, n =>
+                var body in BindBodiesThatMention(tree.GetRoot(cancellationToken), names, cancellationToken, n =>
                     !spans.Any(s => s.Contains(n.Span))
                 )
             )
@@ -122,11 +126,15 @@ internal sealed class StateIndex
         }
     }
 
-    private IEnumerable<SyntaxTree> TreesNaming(INamedTypeSymbol type, ISet<string> names, CancellationToken cancellationToken)
+    private IEnumerable<SyntaxTree> FindTreesThatMayMention(
+        INamedTypeSymbol type,
+        ISet<string> names,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var tree in Context.Compilation.SyntaxTrees)
         {
-            var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
+            var summary = FileWordFilter.Get(tree, cancellationToken);
             if (names.Any(summary.MayMention) && summary.MayMentionTypeOrBase(type))
             {
                 yield return tree;
@@ -134,7 +142,7 @@ internal sealed class StateIndex
         }
     }
 
-    private IEnumerable<CodeBody> Bodies(
+    private IEnumerable<CodeBody> BindBodiesThatMention(
         SyntaxNode node,
         ISet<string> names,
         CancellationToken cancellationToken,
@@ -147,9 +155,9 @@ internal sealed class StateIndex
             if (
                 names.Contains(name.Identifier.ValueText)
                 && (filter is null || filter(name))
-                && CodeBody.RootAround(name) is { } root
+                && CodeBody.FindEnclosingRoot(name) is { } root
                 && seen.Add(root)
-                && CodeBody.Bind(root, Context.Model(root.SyntaxTree), cancellationToken) is { } body
+                && CodeBody.Bind(root, Context.GetSemanticModel(root.SyntaxTree), cancellationToken) is { } body
             )
             {
                 yield return body;
@@ -157,7 +165,7 @@ internal sealed class StateIndex
         }
     }
 
-    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> Singletons(
+    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> GetSingletons(
         Compilation compilation,
         CancellationToken cancellationToken
     )
@@ -184,19 +192,19 @@ internal sealed class StateIndex
                 r => r.Implementation,
                 (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default
             );
-        var singletons = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(SymbolsAcross.Comparer);
+        var singletons = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(CrossCompilationSymbolComparer.Instance);
         foreach (var registration in registrations)
         {
             // Skip a conditional or TryAdd registration if the service has another implementation, because it may not be used.
-            var isOption =
+            var mayBeReplaced =
                 registration is { Service: { } service }
-                && (registration.IsConditional || registration.IsTry)
+                && (registration.IsConditional || registration.IsTryAdd)
                 && alternatives[service].Any(other => !SymbolEqualityComparer.Default.Equals(other, registration.Implementation));
-            if (registration.IsSingleton && !isOption)
+            if (registration.IsSingleton && !mayBeReplaced)
             {
-                foreach (var type in Bases(registration.Implementation).Prepend(registration.Implementation))
+                foreach (var type in GetBaseTypes(registration.Implementation).Prepend(registration.Implementation))
                 {
-                    var forms = singletons.GetOrNew(type.OriginalDefinition);
+                    var forms = singletons.GetOrAddNew(type.OriginalDefinition);
                     var form = type.IsUnboundGenericType ? type.OriginalDefinition : type;
                     if (!forms.Contains(form, SymbolEqualityComparer.Default))
                     {
@@ -209,7 +217,7 @@ internal sealed class StateIndex
         return singletons;
     }
 
-    private static IEnumerable<INamedTypeSymbol> Bases(INamedTypeSymbol type)
+    private static IEnumerable<INamedTypeSymbol> GetBaseTypes(INamedTypeSymbol type)
     {
         var start = type.IsUnboundGenericType ? type.OriginalDefinition : type;
         for (var t = start.BaseType; t is { SpecialType: SpecialType.None }; t = t.BaseType)

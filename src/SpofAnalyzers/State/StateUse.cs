@@ -11,7 +11,7 @@ internal sealed record StateUse(ContainerOperation Kind, IOperation Site, CodeBo
     public IReadOnlyList<IOperation> Values { get; init; } = [];
 
     /// <summary>True if the use modifies an item that is already stored, as in <c>_carts[id].Items.Add(item)</c>.</summary>
-    public bool IsNested { get; init; }
+    public bool IsItemMutation { get; init; }
 
     /// <summary>True if the new value depends on the previous one, as with <c>+=</c> or <c>AddOrUpdate</c>.</summary>
     public bool IsReadModifyWrite { get; init; }
@@ -26,7 +26,7 @@ internal sealed record StateUse(ContainerOperation Kind, IOperation Site, CodeBo
     public bool IsCondition { get; init; }
 
     /// <summary>True if the retrieved value is compared, modified or otherwise used, and not only returned.</summary>
-    public bool UsesFetched { get; init; }
+    public bool IsRetrievedValueUsed { get; init; }
 
     /// <summary>True if the use is in a method that disposes or stops the containing object.</summary>
     public bool IsInShutdown =>
@@ -39,15 +39,15 @@ internal sealed record StateUse(ContainerOperation Kind, IOperation Site, CodeBo
 }
 
 /// <summary>Finds and classifies the uses of a state member in a code body.</summary>
-internal static class StateUses
+internal static class StateUseFinder
 {
-    public static IEnumerable<StateUse> In(CodeBody body, StateMember member, BodyFlow flow)
+    public static IEnumerable<StateUse> FindUses(CodeBody body, StateMember member, LocalDataFlow flow)
     {
         foreach (var root in body.Operations)
         {
             foreach (var operation in root.DescendantsAndSelf())
             {
-                if (operation is IMemberReferenceOperation reference && Refers(reference, member.Symbol))
+                if (operation is IMemberReferenceOperation reference && IsReferenceTo(reference, member.Symbol))
                 {
                     foreach (var use in Classify(reference, body, member, flow))
                     {
@@ -58,7 +58,7 @@ internal static class StateUses
         }
     }
 
-    private static bool Refers(IMemberReferenceOperation reference, ISymbol member)
+    private static bool IsReferenceTo(IMemberReferenceOperation reference, ISymbol member)
     {
         var used = reference.Member.OriginalDefinition;
         var wanted = member.OriginalDefinition;
@@ -69,17 +69,17 @@ internal static class StateUses
             );
     }
 
-    private static IEnumerable<StateUse> Classify(IOperation reference, CodeBody body, StateMember member, BodyFlow flow)
+    private static IEnumerable<StateUse> Classify(IOperation reference, CodeBody body, StateMember member, LocalDataFlow flow)
     {
-        var current = Outermost(reference);
+        var current = GetOutermostEquivalentExpression(reference);
         switch (current.Parent)
         {
             case IInvocationOperation call when call.Instance == current:
-                return OfCall(call, call.Arguments, body, member, flow);
+                return ClassifyCall(call, call.Arguments, body, member, flow);
 
             case IArgumentOperation { Parent: IInvocationOperation call } argument
                 when call.TargetMethod.IsExtensionMethod && call.Arguments[0] == argument:
-                return OfCall(call, call.Arguments.Skip(1).ToArray(), body, member, flow);
+                return ClassifyCall(call, call.Arguments.Skip(1).ToArray(), body, member, flow);
 
             case IArgumentOperation
             {
@@ -112,14 +112,14 @@ internal static class StateUses
                 ];
 
             case IConditionalAccessOperation { WhenNotNull: IInvocationOperation call }:
-                return OfCall(call, call.Arguments, body, member, flow);
+                return ClassifyCall(call, call.Arguments, body, member, flow);
 
             case IPropertyReferenceOperation { Property.IsIndexer: true, Arguments.Length: > 0 } element
                 when element.Instance == current:
-                return OfElement(element, element.Arguments[0].Value, body, member, flow);
+                return ClassifyElementAccess(element, element.Arguments[0].Value, body, member, flow);
 
             case IArrayElementReferenceOperation { Indices.Length: > 0 } element when element.ArrayReference == current:
-                return OfElement(element, element.Indices[0], body, member, flow);
+                return ClassifyElementAccess(element, element.Indices[0], body, member, flow);
 
             case ISimpleAssignmentOperation assignment when assignment.Target == current:
                 return
@@ -136,16 +136,16 @@ internal static class StateUses
         }
     }
 
-    private static IEnumerable<StateUse> OfCall(
+    private static IEnumerable<StateUse> ClassifyCall(
         IInvocationOperation call,
         IReadOnlyList<IArgumentOperation> arguments,
         CodeBody body,
         StateMember member,
-        BodyFlow flow
+        LocalDataFlow flow
     )
     {
         var name = call.TargetMethod.Name;
-        var kind = ContainerOperations.OperationOfMethod(name);
+        var kind = ContainerOperations.ClassifyMethod(name);
         var isMap = member.Container?.Shape == StateShape.Map;
         var key = isMap && arguments.Count > 0 ? arguments[0].Value : null;
         if (member.Container is null || kind == ContainerOperation.None)
@@ -153,9 +153,9 @@ internal static class StateUses
             yield return new StateUse(ContainerOperation.None, call, body)
             {
                 Key = key,
-                IsLookup = ContainerOperations.IsLookup(name),
+                IsLookup = ContainerOperations.IsLookupMethod(name),
                 IsCondition = IsInCondition(call),
-                UsesFetched = Fetched(call).Any(l => IsUsedBeyondReturn(l, body)),
+                IsRetrievedValueUsed = GetReceivingLocals(call).Any(l => IsUsedBeyondReturn(l, body)),
             };
         }
         else
@@ -173,22 +173,22 @@ internal static class StateUses
 
         if (isMap && (kind == ContainerOperation.GetOrAdd || name is "TryGetValue" or "GetValueOrDefault"))
         {
-            foreach (var use in OfFetched(call, key, body, flow))
+            foreach (var use in FindItemMutations(call, key, body, flow))
             {
                 yield return use;
             }
         }
     }
 
-    private static IEnumerable<StateUse> OfElement(
+    private static IEnumerable<StateUse> ClassifyElementAccess(
         IOperation element,
         IOperation key,
         CodeBody body,
         StateMember member,
-        BodyFlow flow
+        LocalDataFlow flow
     )
     {
-        var current = Outermost(element);
+        var current = GetOutermostEquivalentExpression(element);
         switch (current.Parent)
         {
             case ISimpleAssignmentOperation assignment when assignment.Target == current:
@@ -196,7 +196,7 @@ internal static class StateUses
                 {
                     Key = key,
                     Values = [assignment.Value],
-                    IsReadModifyWrite = Reads(assignment.Value, member.Symbol, flow),
+                    IsReadModifyWrite = DependsOnMember(assignment.Value, member.Symbol, flow),
                 };
                 yield break;
 
@@ -214,54 +214,54 @@ internal static class StateUses
         {
             Key = key,
             IsLookup = true,
-            UsesFetched = true,
+            IsRetrievedValueUsed = true,
         };
-        foreach (var use in OfFetched(element, key, body, flow))
+        foreach (var use in FindItemMutations(element, key, body, flow))
         {
             yield return use;
         }
     }
 
     /// <summary>Returns true if the value is computed from the member, directly or through a local.</summary>
-    private static bool Reads(IOperation value, ISymbol member, BodyFlow flow) =>
+    private static bool DependsOnMember(IOperation value, ISymbol member, LocalDataFlow flow) =>
         new FlowSearch<IOperation>([value], part =>
-            part is ILocalReferenceOperation local ? flow.Sources(local.Local) : part.ChildOperations
-        ).Any(part => part is IMemberReferenceOperation reference && Refers(reference, member)) == true;
+            part is ILocalReferenceOperation local ? flow.GetAssignedValues(local.Local) : part.ChildOperations
+        ).Any(part => part is IMemberReferenceOperation reference && IsReferenceTo(reference, member)) == true;
 
     /// <summary>
     /// Returns the modifications of an item that was retrieved from the container, directly or through a local.
     /// </summary>
-    private static IEnumerable<StateUse> OfFetched(IOperation fetch, IOperation? key, CodeBody body, BodyFlow flow)
+    private static IEnumerable<StateUse> FindItemMutations(IOperation fetch, IOperation? key, CodeBody body, LocalDataFlow flow)
     {
-        var locals = new HashSet<ILocalSymbol>(Fetched(fetch), SymbolEqualityComparer.Default);
+        var locals = new HashSet<ILocalSymbol>(GetReceivingLocals(fetch), SymbolEqualityComparer.Default);
         foreach (var operation in body.Operations.SelectMany(o => o.DescendantsAndSelf()))
         {
-            if (BodyFlow.Mutation(operation) is not { } mutation)
+            if (LocalDataFlow.GetMutation(operation) is not { } mutation)
             {
                 continue;
             }
 
-            var isOfFetched = BodyFlow.RootLocal(mutation.Target) is { } local
+            var targetsRetrievedItem = LocalDataFlow.FindRootLocal(mutation.Target) is { } local
                 ? locals.Contains(local)
-                : StartsAt(mutation.Target, fetch);
-            if (isOfFetched && mutation.Values.ToArray() is { Length: > 0 } values)
+                : IsMemberChainRootedAt(mutation.Target, fetch);
+            if (targetsRetrievedItem && mutation.Values.ToArray() is { Length: > 0 } values)
             {
                 yield return new StateUse(ContainerOperation.Update, operation, body)
                 {
                     Key = key,
                     Values = values,
-                    IsNested = true,
+                    IsItemMutation = true,
                     IsReadModifyWrite = true,
                 };
             }
         }
     }
 
-    private static bool StartsAt(IOperation target, IOperation fetch)
+    private static bool IsMemberChainRootedAt(IOperation target, IOperation fetch)
     {
         while (true)
         {
-            target = target.Unwrapped();
+            target = target.UnwrapConversions();
             if (target == fetch)
             {
                 return true;
@@ -277,7 +277,7 @@ internal static class StateUses
     }
 
     /// <summary>Returns the locals that receive the retrieved value through an out argument, initializer or assignment.</summary>
-    private static IEnumerable<ILocalSymbol> Fetched(IOperation fetch)
+    private static IEnumerable<ILocalSymbol> GetReceivingLocals(IOperation fetch)
     {
         if (fetch is IInvocationOperation call)
         {
@@ -293,7 +293,7 @@ internal static class StateUses
             }
         }
 
-        switch (Outermost(fetch).Parent)
+        switch (GetOutermostEquivalentExpression(fetch).Parent)
         {
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation declarator }:
                 yield return declarator.Symbol;
@@ -311,7 +311,7 @@ internal static class StateUses
             .Any(r =>
                 SymbolEqualityComparer.Default.Equals(r.Local, local)
                 && !r.IsDeclaration
-                && Outermost(r).Parent
+                && GetOutermostEquivalentExpression(r).Parent
                     is IPropertyReferenceOperation
                         or IFieldReferenceOperation
                         or IBinaryOperation
@@ -347,16 +347,16 @@ internal static class StateUses
     /// Returns the outermost expression that refers to the same container. Skips conversions, a channel's <c>Reader</c> and
     /// <c>Writer</c>, and <c>_items ??= []</c>.
     /// </summary>
-    private static IOperation Outermost(IOperation operation)
+    private static IOperation GetOutermostEquivalentExpression(IOperation operation)
     {
         while (
             operation.Parent is IConversionOperation
-            || (operation.Parent is ICoalesceAssignmentOperation made && made.Target == operation)
+            || (operation.Parent is ICoalesceAssignmentOperation coalesceAssignment && coalesceAssignment.Target == operation)
             || (
-                operation.Parent is IPropertyReferenceOperation { Property: { Name: "Writer" or "Reader" } } end
-                && end.Instance == operation
-                && end.Type is { } type
-                && ContainerOperations.IsChannelEnd(type)
+                operation.Parent is IPropertyReferenceOperation { Property: { Name: "Writer" or "Reader" } } channelEnd
+                && channelEnd.Instance == operation
+                && channelEnd.Type is { } type
+                && ContainerOperations.IsChannelReaderOrWriter(type)
             )
         )
         {

@@ -20,27 +20,28 @@ internal readonly record struct ValueInput(ISymbol Root, string Path)
 internal sealed class ValueOrigin
 {
     /// <summary>The inputs that the value contains unchanged.</summary>
-    public HashSet<ValueInput> Direct { get; } = [];
+    public HashSet<ValueInput> DirectInputs { get; } = [];
 
     /// <summary>The inputs that were passed to a call whose result is part of the value.</summary>
-    public HashSet<ValueInput> Through { get; } = [];
+    public HashSet<ValueInput> IndirectInputs { get; } = [];
 
     /// <summary>True if the value includes a random number or a new ID, which cannot be recomputed.</summary>
     public bool IsRandom { get; set; }
 
     /// <summary>True if the value includes the result of a method named after an action, such as <c>CreateSession</c>.</summary>
-    public bool IsMade { get; set; }
+    public bool IsActionResult { get; set; }
 
     /// <summary>True if the value includes the result of a method or constructor call.</summary>
     public bool IsComputed { get; set; }
 
     /// <summary>True if the value includes data that was read from another store or service.</summary>
-    public bool IsRead { get; set; }
+    public bool IsReadFromStore { get; set; }
 
-    public bool IsExternal => Direct.Count > 0 || Through.Count > 0;
+    public bool HasExternalInput => DirectInputs.Count > 0 || IndirectInputs.Count > 0;
 
     /// <summary>Returns true if every input of this value is an input of the key, or a nested member of one.</summary>
-    public bool IsCoveredBy(ValueOrigin key) => Direct.All(key.Covers) && Through.All(key.Covers);
+    public bool IsCoveredBy(ValueOrigin key) => DirectInputs.All(key.ContainsInput) && IndirectInputs.All(key.ContainsInput);
 
-    public bool Covers(ValueInput input) => Direct.Any(k => k.Contains(input)) || Through.Any(k => k.Contains(input));
+    public bool ContainsInput(ValueInput input) =>
+        DirectInputs.Any(k => k.Contains(input)) || IndirectInputs.Any(k => k.Contains(input));
 }

@@ -6,10 +6,10 @@ namespace Spof.Text;
 /// </summary>
 internal static class ConfigurationKey
 {
-    public const string ConnectionStrings = "ConnectionStrings:";
+    public const string ConnectionStringsPrefix = "ConnectionStrings:";
 
     /// <summary>The environment variable prefixes that Azure App Service uses for connection strings.</summary>
-    private static readonly string[] ConnectionPrefixes =
+    private static readonly string[] AppServiceConnectionPrefixes =
     [
         "SQLCONNSTR_",
         "SQLAZURECONNSTR_",
@@ -52,7 +52,7 @@ internal static class ConfigurationKey
     /// <summary>
     /// Key names whose values look like endpoints but are never called: listeners, origins, identifiers and links.
     /// </summary>
-    private static readonly HashSet<string> NeverEndpoints = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> NonEndpointKeyNames = new(StringComparer.Ordinal)
     {
         "allowedhosts",
         "allowedorigins",
@@ -84,11 +84,11 @@ internal static class ConfigurationKey
     /// </summary>
     public static string Normalize(string name)
     {
-        foreach (var prefix in ConnectionPrefixes)
+        foreach (var prefix in AppServiceConnectionPrefixes)
         {
             if (name.Length > prefix.Length && name.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
             {
-                return ConnectionStrings + name.Substring(prefix.Length).Replace("__", ":");
+                return ConnectionStringsPrefix + name.Substring(prefix.Length).Replace("__", ":");
             }
         }
 
@@ -100,7 +100,7 @@ internal static class ConfigurationKey
         || string.Equals(Normalize(a), Normalize(b), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns the last segment of the key that is not an array index.</summary>
-    public static string Leaf(string key)
+    public static string GetLeafName(string key)
     {
         var end = key.Length;
         while (true)
@@ -119,33 +119,33 @@ internal static class ConfigurationKey
     /// <summary>
     /// Returns true if the key indicates that its value is a host, as in <c>DB_HOST</c> or <c>Redis:Endpoint</c>.
     /// </summary>
-    public static bool SaysHost(string key)
+    public static bool IsHostKey(string key)
     {
-        var last = KeyWords.SplitIntoWords(Leaf(Normalize(key)));
-        if (last.Count == 0)
+        var leafWords = NameTokenizer.SplitIntoWords(GetLeafName(Normalize(key)));
+        if (leafWords.Count == 0)
         {
             return false;
         }
 
-        var word = last[last.Count - 1];
-        if (last.Contains("region"))
+        var lastWord = leafWords[leafWords.Count - 1];
+        if (leafWords.Contains("region"))
         {
             return false; // "RegionEndpoint" of the AWS libraries is a region.
         }
 
-        return Array.IndexOf(HostWords, word) >= 0
-            || (last.Count > 1 && Array.IndexOf(HostWords, last[last.Count - 2] + word) >= 0)
-            || (word == "name" && last.Count > 1 && last[last.Count - 2] == "host")
-            || (word is "addr" or "hosturl");
+        return Array.IndexOf(HostWords, lastWord) >= 0
+            || (leafWords.Count > 1 && Array.IndexOf(HostWords, leafWords[leafWords.Count - 2] + lastWord) >= 0)
+            || (lastWord == "name" && leafWords.Count > 1 && leafWords[leafWords.Count - 2] == "host")
+            || (lastWord is "addr" or "hosturl");
     }
 
     /// <summary>Returns true for a key whose value looks like an endpoint but is never called by the program.</summary>
-    public static bool IsNeverEndpoint(string key)
+    public static bool IsNonEndpointKey(string key)
     {
         var normalized = Normalize(key);
-        var compact = KeyWords.Compact(Leaf(normalized));
+        var compact = NameTokenizer.ToLowerAlphanumeric(GetLeafName(normalized));
         if (
-            NeverEndpoints.Contains(compact)
+            NonEndpointKeyNames.Contains(compact)
             || compact.IndexOf("redirecturi", StringComparison.Ordinal) >= 0
             || compact.IndexOf("alloworigin", StringComparison.Ordinal) >= 0
             || compact.IndexOf("allowedorigin", StringComparison.Ordinal) >= 0
@@ -165,11 +165,11 @@ internal static class ConfigurationKey
     /// <summary>Returns true for the key of a telemetry collector's address. A collector's failure causes no outage.</summary>
     public static bool IsTelemetry(string key)
     {
-        var compact = KeyWords.Compact(key);
+        var compact = NameTokenizer.ToLowerAlphanumeric(key);
         return compact.IndexOf("otlp", StringComparison.Ordinal) >= 0
             || compact.IndexOf("otelexporter", StringComparison.Ordinal) >= 0
             || compact.IndexOf("applicationinsights", StringComparison.Ordinal) >= 0
-            || KeyWords
+            || NameTokenizer
                 .SplitIntoWords(key)
                 .Any(word => word is "zipkin" or "jaeger" or "instana" or "datadog" or "dynatrace" or "statsd");
     }

@@ -19,27 +19,27 @@ internal sealed class ConnectionKeywords
     };
 
     private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _dropped = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _redactedKeywords = new(StringComparer.Ordinal);
 
     /// <summary>
     /// The Azure Storage account name. Unlike other account names it is kept, because it is part of the host name.
     /// </summary>
     public string? StorageAccount { get; private set; }
 
-    public int Count => _values.Count + _dropped.Count;
+    public int Count => _values.Count + _redactedKeywords.Count;
 
     /// <summary>Gets the value of a keyword, or null if the keyword is absent or its value was discarded as a secret.</summary>
     /// <param name="compactName">The keyword in lowercase, without spaces.</param>
     public string? this[string compactName] => _values.TryGetValue(compactName, out var value) ? value : null;
 
-    public IEnumerable<KeyValuePair<string, string>> All => _values;
+    public IEnumerable<KeyValuePair<string, string>> Pairs => _values;
 
     /// <summary>Returns true if the keyword is present, even if its value was discarded.</summary>
-    public bool Has(string compactName) => _values.ContainsKey(compactName) || _dropped.Contains(compactName);
+    public bool Has(string compactName) => _values.ContainsKey(compactName) || _redactedKeywords.Contains(compactName);
 
     public bool HasAny(params string[] compactNames) => Array.Exists(compactNames, Has);
 
-    public string? First(params string[] compactNames)
+    public string? GetFirstValue(params string[] compactNames)
     {
         foreach (var name in compactNames)
         {
@@ -57,13 +57,13 @@ internal sealed class ConnectionKeywords
     /// <summary>
     /// Parses text such as <c>key=value;key='va;lue'</c>. Returns null if the text does not start with a keyword.
     /// </summary>
-    public static ConnectionKeywords? Read(string text)
+    public static ConnectionKeywords? Parse(string text)
     {
         ConnectionKeywords? found = null;
         var at = 0;
         while (at < text.Length)
         {
-            var pair = Next(text, ref at);
+            var pair = ReadNextPair(text, ref at);
             if (pair is not var (key, value))
             {
                 if (found is null && at < text.Length)
@@ -75,7 +75,7 @@ internal sealed class ConnectionKeywords
             }
 
             found ??= new ConnectionKeywords();
-            found.AddKeyword(KeyWords.Compact(key), key, value);
+            found.AddKeyword(NameTokenizer.ToLowerAlphanumeric(key), key, value);
         }
 
         return found;
@@ -90,7 +90,7 @@ internal sealed class ConnectionKeywords
 
         if (UserKeys.Contains(compact) || Redaction.IsSecretKey(key))
         {
-            _dropped.Add(compact);
+            _redactedKeywords.Add(compact);
         }
         else
         {
@@ -99,49 +99,49 @@ internal sealed class ConnectionKeywords
     }
 
     /// <summary>
-    /// Reads the pair at <paramref name="at"/> and advances past its semicolon. Returns null if it is empty or malformed.
+    /// Reads the pair at <paramref name="position"/> and advances past its semicolon. Returns null if it is empty or malformed.
     /// </summary>
-    internal static (string Key, string Value)? Next(string text, ref int at)
+    internal static (string Key, string Value)? ReadNextPair(string text, ref int position)
     {
-        var start = at;
-        while (at < text.Length && text[at] is not ('=' or ';'))
+        var start = position;
+        while (position < text.Length && text[position] is not ('=' or ';'))
         {
-            at++;
+            position++;
         }
 
-        var key = text.Substring(start, at - start).Trim();
-        if (at >= text.Length || text[at] == ';' || !IsKey(key))
+        var key = text.Substring(start, position - start).Trim();
+        if (position >= text.Length || text[position] == ';' || !IsKey(key))
         {
-            at = EndOfPiece(text, at);
+            position = FindNextPairStart(text, position);
             return null;
         }
 
-        at++;
-        while (at < text.Length && text[at] == ' ')
+        position++;
+        while (position < text.Length && text[position] == ' ')
         {
-            at++;
+            position++;
         }
 
-        var value = at < text.Length && text[at] is '"' or '\'' ? Quoted(text, ref at) : null;
+        var value = position < text.Length && text[position] is '"' or '\'' ? ReadQuotedValue(text, ref position) : null;
         if (value is null)
         {
-            var end = text.IndexOf(';', at);
+            var end = text.IndexOf(';', position);
             end = end < 0 ? text.Length : end;
-            value = text.Substring(at, end - at).Trim();
-            at = end;
+            value = text.Substring(position, end - position).Trim();
+            position = end;
         }
 
-        at = EndOfPiece(text, at);
+        position = FindNextPairStart(text, position);
         return (key, value);
     }
 
-    private static int EndOfPiece(string text, int at)
+    private static int FindNextPairStart(string text, int at)
     {
         var end = text.IndexOf(';', Math.Min(at, text.Length));
         return end < 0 ? text.Length : end + 1;
     }
 
-    private static string? Quoted(string text, ref int at)
+    private static string? ReadQuotedValue(string text, ref int at)
     {
         var quote = text[at];
         var value = new StringBuilder();

@@ -7,7 +7,7 @@ internal static class EndpointParser
 {
     private const int MaxLength = 16_000;
 
-    /// <summary>Parses a value. Returns <see cref="ParsedAddress.Nothing"/> if the value has no recognized form.</summary>
+    /// <summary>Parses a value. Returns <see cref="ParsedAddress.Empty"/> if the value has no recognized form.</summary>
     /// <param name="value">The raw value.</param>
     /// <param name="provider">
     /// The provider, if known. A comma precedes the port for SQL Server, and the next host for most others.
@@ -19,10 +19,10 @@ internal static class EndpointParser
         text = text.StartsWith("\"", StringComparison.Ordinal) ? text.Trim('"').Trim() : text;
         if (text.Length is 0 or > MaxLength)
         {
-            return ParsedAddress.Nothing;
+            return ParsedAddress.Empty;
         }
 
-        if (UriText.ShareHost(text) is { } machine)
+        if (UriEndpointParser.GetUncHost(text) is { } machine)
         {
             return new ParsedAddress
             {
@@ -32,45 +32,48 @@ internal static class EndpointParser
             };
         }
 
-        if (UriText.Parse(text) is { } uri)
+        if (UriEndpointParser.Parse(text) is { } uri)
         {
             return uri;
         }
 
-        if (provider == ConnectionProvider.Redis || (provider == ConnectionProvider.Unknown && RedisText.Looks(text)))
+        if (
+            provider == ConnectionProvider.Redis
+            || (provider == ConnectionProvider.Unknown && RedisConfigurationParser.IsRedisConfiguration(text))
+        )
         {
-            return RedisText.Parse(text);
+            return RedisConfigurationParser.Parse(text);
         }
 
         if (
             text.IndexOf('=') > 0
-            && ConnectionKeywords.Read(text) is { } keywords
-            && (provider != ConnectionProvider.Unknown || ConnectionStringText.NamesAnEndpoint(keywords))
+            && ConnectionKeywords.Parse(text) is { } keywords
+            && (provider != ConnectionProvider.Unknown || ConnectionStringParser.HasEndpointKeyword(keywords))
         )
         {
-            return ConnectionStringText.Parse(keywords, provider);
+            return ConnectionStringParser.Parse(keywords, provider);
         }
 
-        return ConnectionStringText.IsFile(text) ? ParsedAddress.Nothing : Hosts(text, provider);
+        return ConnectionStringParser.IsFileDataSource(text) ? ParsedAddress.Empty : ParseHostList(text, provider);
     }
 
     /// <summary>Parses one or more hosts, each with an optional port.</summary>
-    private static ParsedAddress Hosts(string text, ConnectionProvider provider)
+    private static ParsedAddress ParseHostList(string text, ConnectionProvider provider)
     {
         var endpoints = new List<ParsedEndpoint>();
         var hasPort = false;
-        foreach (var piece in HostText.Pieces(text, ',', ';', ' ', '\n', '\t', '\r'))
+        foreach (var piece in HostPortParser.SplitOutsidePlaceholders(text, ',', ';', ' ', '\n', '\t', '\r'))
         {
-            var slash = HostText.IndexOf(piece, 0, piece.Length, '/');
-            if (HostText.Split(slash > 0 ? piece.Substring(0, slash) : piece) is not var (host, port))
+            var slash = HostPortParser.IndexOfAnyOutsidePlaceholders(piece, 0, piece.Length, '/');
+            if (HostPortParser.ParseHostAndPort(slash > 0 ? piece.Substring(0, slash) : piece) is not var (host, port))
             {
-                return ParsedAddress.Nothing;
+                return ParsedAddress.Empty;
             }
 
             // "name/path" without a port is a path or an image name, and the number in "postgres:16" is a version.
-            if ((slash >= 0 && port is null) || (port is { } number && !IsPlausible(number)))
+            if ((slash >= 0 && port is null) || (port is { } number && !IsPlausiblePort(number)))
             {
-                return ParsedAddress.Nothing;
+                return ParsedAddress.Empty;
             }
 
             hasPort |= port is not null;
@@ -79,7 +82,7 @@ internal static class EndpointParser
 
         if (endpoints.Count == 0)
         {
-            return ParsedAddress.Nothing;
+            return ParsedAddress.Empty;
         }
 
         return new ParsedAddress
@@ -90,5 +93,5 @@ internal static class EndpointParser
         };
     }
 
-    private static bool IsPlausible(int port) => port >= 80 || port is 21 or 22 or 25 or 53;
+    private static bool IsPlausiblePort(int port) => port >= 80 || port is 21 or 22 or 25 or 53;
 }

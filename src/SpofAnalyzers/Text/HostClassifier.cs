@@ -5,7 +5,7 @@ namespace Spof.Text;
 /// <summary>Classifies a host by its name or address, without DNS lookups. The first matching rule applies.</summary>
 internal static class HostClassifier
 {
-    private static readonly char[] PlaceholderMarks = ['{', '}', '<', '>', '$', '%'];
+    private static readonly char[] PlaceholderCharacters = ['{', '}', '<', '>', '$', '%'];
 
     private static readonly string[] PlaceholderWords = ["your-", "your_", "changeme", "placeholder", "xxx", "replace_me", "***"];
 
@@ -22,11 +22,11 @@ internal static class HostClassifier
 
     private static readonly string[] DocumentationDomains = ["example.com", "example.org", "example.net", "example.edu"];
 
-    private static readonly string[] DocumentationEndings = [".example", ".invalid", ".test"];
+    private static readonly string[] DocumentationSuffixes = [".example", ".invalid", ".test"];
 
-    private static readonly string[] KubernetesEndings = [".svc", ".svc.cluster.local", ".cluster.local"];
+    private static readonly string[] KubernetesSuffixes = [".svc", ".svc.cluster.local", ".cluster.local"];
 
-    private static readonly string[] InternalEndings =
+    private static readonly string[] InternalSuffixes =
     [
         ".local",
         ".internal",
@@ -42,7 +42,7 @@ internal static class HostClassifier
     /// <param name="host">The host of a URI or connection string. Brackets, a trailing dot and case are ignored.</param>
     /// <param name="context">The configured domains and third-party hosts.</param>
     /// <param name="path">The URI path, if any. It identifies services that share their host with a website.</param>
-    public static HostVerdict Classify(string host, HostContext context, string? path = null)
+    public static HostClassification Classify(string host, HostClassifierOptions context, string? path = null)
     {
         var name = Normalize(host);
         if (name.Length == 0)
@@ -55,9 +55,9 @@ internal static class HostClassifier
             return new(HostClass.Placeholder, null);
         }
 
-        if (ParseAddress(name) is { } address)
+        if (ParseIpAddress(name) is { } address)
         {
-            return new(AddressClass.ClassOfAddress(address), null);
+            return new(IpAddressClassifier.Classify(address), null);
         }
 
         return ClassifyName(name, context, path);
@@ -67,7 +67,7 @@ internal static class HostClassifier
     /// Returns true if the first label has an instance number, as in <c>db01</c>, <c>sql-2</c> or <c>web3.corp</c>, so that the
     /// name identifies one machine. A version, as in <c>api-v2</c>, is not an instance number.
     /// </summary>
-    public static bool IsNumbered(string host)
+    public static bool HasInstanceNumber(string host)
     {
         var dot = host.IndexOf('.');
         var label = dot < 0 ? host : host.Substring(0, dot);
@@ -78,8 +78,8 @@ internal static class HostClassifier
 
         for (var i = 1; i < label.Length; i++)
         {
-            var ends = i + 1 == label.Length || label[i + 1] is '-' or '_';
-            if (!ends || !IsDigit(label[i]))
+            var isWordEnd = i + 1 == label.Length || label[i + 1] is '-' or '_';
+            if (!isWordEnd || !IsDigit(label[i]))
             {
                 continue;
             }
@@ -117,7 +117,7 @@ internal static class HostClassifier
         return name.ToLowerInvariant();
     }
 
-    private static HostVerdict ClassifyName(string name, HostContext context, string? path)
+    private static HostClassification ClassifyName(string name, HostClassifierOptions context, string? path)
     {
         if (
             LoopbackNames.Contains(name)
@@ -128,14 +128,14 @@ internal static class HostClassifier
             return new(HostClass.Loopback, null);
         }
 
-        if (DocumentationDomains.Any(d => IsOrEndsWith(name, d)) || EndsWithAny(name, DocumentationEndings))
+        if (DocumentationDomains.Any(d => IsDomainOrSubdomain(name, d)) || EndsWithAny(name, DocumentationSuffixes))
         {
             return new(HostClass.Documentation, null);
         }
 
-        if (Stated(name, context) is { } stated)
+        if (FindConfiguredClassification(name, context) is { } configured)
         {
-            return stated;
+            return configured;
         }
 
         if (name.IndexOf('.') < 0)
@@ -143,7 +143,7 @@ internal static class HostClassifier
             return new(HostClass.SingleLabel, null);
         }
 
-        if (EndsWithAny(name, KubernetesEndings))
+        if (EndsWithAny(name, KubernetesSuffixes))
         {
             return new(HostClass.KubernetesService, null);
         }
@@ -153,58 +153,58 @@ internal static class HostClassifier
             return new(HostClass.Consul, null);
         }
 
-        if (EndsWithAny(name, InternalEndings))
+        if (EndsWithAny(name, InternalSuffixes))
         {
             return new(HostClass.Internal, null);
         }
 
-        if (!TopLevelDomains.End(name))
+        if (!TopLevelDomains.HasPublicTopLevelDomain(name))
         {
             return new(HostClass.PrivateName, null);
         }
 
-        if (IsOwn(name, context.OwnDomains))
+        if (IsInOwnDomain(name, context.OwnDomains))
         {
             return new(HostClass.Own, null);
         }
 
-        if (KnownHosts.SaasCategory(name, path) is { } category)
+        if (KnownHosts.FindSaasCategory(name, path) is { } category)
         {
             return new(HostClass.Saas, category);
         }
 
-        return new(KnownHosts.IsManaged(name) ? HostClass.CloudManaged : HostClass.PublicName, null);
+        return new(KnownHosts.IsManagedCloudService(name) ? HostClass.CloudManaged : HostClass.PublicName, null);
     }
 
     /// <summary>
     /// Returns the classification that the options configure for the name, or null. It overrides the heuristics.
     /// </summary>
-    private static HostVerdict? Stated(string name, HostContext context)
+    private static HostClassification? FindConfiguredClassification(string name, HostClassifierOptions context)
     {
-        foreach (var third in context.ThirdPartyHosts)
+        foreach (var thirdParty in context.ThirdPartyHosts)
         {
-            if (IsOrEndsWith(name, third.Key.TrimStart('*', '.').ToLowerInvariant()))
+            if (IsDomainOrSubdomain(name, thirdParty.Key.TrimStart('*', '.').ToLowerInvariant()))
             {
-                return new(HostClass.Saas, third.Value);
+                return new(HostClass.Saas, thirdParty.Value);
             }
         }
 
-        return context.ManagedSuffixes.Any(s => IsOrEndsWith(name, s.TrimStart('*', '.').ToLowerInvariant()))
+        return context.ManagedSuffixes.Any(s => IsDomainOrSubdomain(name, s.TrimStart('*', '.').ToLowerInvariant()))
             ? new(HostClass.CloudManaged, null)
             : null;
     }
 
     private static bool IsPlaceholder(string name)
     {
-        if (name.IndexOfAny(PlaceholderMarks) >= 0)
+        if (name.IndexOfAny(PlaceholderCharacters) >= 0)
         {
             // The zone of an IPv6 address also has a percent sign: fe80::1%eth0.
             var zone = name.IndexOf('%');
             return !(
                 zone > 0
-                && name.IndexOfAny(PlaceholderMarks) == zone
+                && name.IndexOfAny(PlaceholderCharacters) == zone
                 && name.IndexOf(':') >= 0
-                && IsAddress(name.Substring(0, zone))
+                && IsIpAddress(name.Substring(0, zone))
             );
         }
 
@@ -223,7 +223,7 @@ internal static class HostClassifier
 
         // "your" and "todo" match only at the start of a label: yourstore.com and todo.contoso.com, but not armyourself or
         // mytodoapp.
-        for (var start = 0; start >= 0 && start < name.Length; start = NextLabel(name, start))
+        for (var start = 0; start >= 0 && start < name.Length; start = FindNextLabel(name, start))
         {
             if (
                 string.CompareOrdinal(name, start, "your", 0, 4) == 0
@@ -238,26 +238,26 @@ internal static class HostClassifier
     }
 
     /// <summary>Returns the index of the label after the next dot, or -1 if there are no more labels.</summary>
-    internal static int NextLabel(string name, int start)
+    internal static int FindNextLabel(string name, int start)
     {
         var dot = name.IndexOf('.', start);
         return dot < 0 ? -1 : dot + 1;
     }
 
-    private static bool IsOwn(string name, IReadOnlyList<string> domains)
+    private static bool IsInOwnDomain(string name, IReadOnlyList<string> domains)
     {
         string? registrable = null;
         foreach (var domain in domains)
         {
-            var own = domain.TrimStart('*', '.').ToLowerInvariant();
-            if (own.Length == 0)
+            var ownDomain = domain.TrimStart('*', '.').ToLowerInvariant();
+            if (ownDomain.Length == 0)
             {
                 continue;
             }
 
-            if (own.IndexOf('.') >= 0)
+            if (ownDomain.IndexOf('.') >= 0)
             {
-                if (IsOrEndsWith(name, own))
+                if (IsDomainOrSubdomain(name, ownDomain))
                 {
                     return true;
                 }
@@ -265,8 +265,8 @@ internal static class HostClassifier
                 continue;
             }
 
-            registrable ??= RegistrableName(name);
-            if (registrable == own)
+            registrable ??= GetRegistrableLabel(name);
+            if (registrable == ownDomain)
             {
                 return true;
             }
@@ -279,24 +279,24 @@ internal static class HostClassifier
     /// Returns the registrable domain, such as <c>contoso.co.uk</c> for <c>db.contoso.co.uk</c>. A name without dots is returned
     /// unchanged.
     /// </summary>
-    internal static string RegistrableDomain(string name)
+    internal static string GetRegistrableDomain(string name)
     {
         var labels = name.Split('.');
         var last = labels.Length - 1;
-        var isTwoPart =
+        var hasTwoLabelSuffix =
             last >= 2
             && labels[last].Length == 2
             && labels[last - 1] is "co" or "com" or "org" or "net" or "gov" or "ac" or "edu";
-        var first = Math.Max(0, isTwoPart ? last - 2 : last - 1);
+        var first = Math.Max(0, hasTwoLabelSuffix ? last - 2 : last - 1);
         return string.Join(".", labels, first, labels.Length - first);
     }
 
-    private static string RegistrableName(string name) => RegistrableDomain(name).Split('.')[0];
+    private static string GetRegistrableLabel(string name) => GetRegistrableDomain(name).Split('.')[0];
 
     /// <summary>
     /// Parses an IP address. Returns null for a name, and for short forms such as "10.1" that only C libraries accept.
     /// </summary>
-    internal static IPAddress? ParseAddress(string name)
+    internal static IPAddress? ParseIpAddress(string name)
     {
         if (name.IndexOf(':') >= 0)
         {
@@ -306,11 +306,11 @@ internal static class HostClassifier
         return IsDigit(name[0]) && IsDottedQuad(name) && IPAddress.TryParse(name, out var v4) ? v4 : null;
     }
 
-    private static bool IsAddress(string name) => name.Length > 0 && ParseAddress(name) is not null;
+    private static bool IsIpAddress(string name) => name.Length > 0 && ParseIpAddress(name) is not null;
 
     private static bool IsDottedQuad(string name) => name.All(c => c == '.' || IsDigit(c)) && name.Count(c => c == '.') == 3;
 
-    internal static bool IsOrEndsWith(string name, string suffix) =>
+    internal static bool IsDomainOrSubdomain(string name, string suffix) =>
         name.EndsWith(suffix, StringComparison.Ordinal)
         && (name.Length == suffix.Length || name[name.Length - suffix.Length - 1] == '.');
 

@@ -9,7 +9,7 @@ namespace Spof.Text;
 internal sealed class JsonFields
 {
     private readonly List<JsonError> _errors;
-    private readonly List<string> _known = [];
+    private readonly List<string> _requestedNames = [];
 
     private JsonFields(JsonValue value, List<JsonError> errors)
     {
@@ -31,7 +31,7 @@ internal sealed class JsonFields
     {
         if (value.Kind != JsonKind.Object)
         {
-            errors.Add(new JsonError(description + " must be an object", value.At));
+            errors.Add(new JsonError(description + " must be an object", value.Position));
             return null;
         }
 
@@ -45,7 +45,7 @@ internal sealed class JsonFields
     /// <summary>Returns the value of a property, or null if it is absent.</summary>
     public JsonValue? Get(string name)
     {
-        _known.Add(name);
+        _requestedNames.Add(name);
         var members = Value.Members;
         for (var i = 0; i < members.Count; i++)
         {
@@ -73,7 +73,7 @@ internal sealed class JsonFields
         var value = Get(name);
         if (value is { Kind: not JsonKind.Object })
         {
-            Report($"'{name}' must be an object", value);
+            ReportError($"'{name}' must be an object", value);
         }
 
         return value?.Members ?? [];
@@ -110,7 +110,7 @@ internal sealed class JsonFields
         Require(name);
         if (Get(name) is { Kind: JsonKind.Array, Items.Count: 0 } empty)
         {
-            Report($"'{name}' must not be empty", empty);
+            ReportError($"'{name}' must not be empty", empty);
         }
 
         return GetStrings(name);
@@ -129,7 +129,7 @@ internal sealed class JsonFields
         var index = Array.IndexOf(choices, text);
         if (index < 0)
         {
-            Report($"'{name}' must be one of: {string.Join(", ", choices)}", Get(name));
+            ReportError($"'{name}' must be one of: {string.Join(", ", choices)}", Get(name));
             return null;
         }
 
@@ -142,7 +142,7 @@ internal sealed class JsonFields
         var value = Get(name);
         if (value is { Kind: not (JsonKind.True or JsonKind.False) })
         {
-            Report($"'{name}' must be true or false", value);
+            ReportError($"'{name}' must be true or false", value);
         }
 
         return value?.Kind == JsonKind.True;
@@ -164,7 +164,7 @@ internal sealed class JsonFields
             return count;
         }
 
-        Report($"'{name}' must be an integer that is zero or greater", value);
+        ReportError($"'{name}' must be an integer that is zero or greater", value);
         return null;
     }
 
@@ -197,12 +197,12 @@ internal sealed class JsonFields
     {
         if (Get(name) is null)
         {
-            Report($"'{name}' is required");
+            ReportError($"'{name}' is required");
         }
     }
 
     /// <summary>Records an error at a value, or at the start of this object.</summary>
-    public void Report(string reason, JsonValue? at = null) => _errors.Add(new JsonError(reason, (at ?? Value).At));
+    public void ReportError(string reason, JsonValue? at = null) => _errors.Add(new JsonError(reason, (at ?? Value).Position));
 
     private string? ReadString(JsonValue value, string name)
     {
@@ -211,7 +211,7 @@ internal sealed class JsonFields
             return text;
         }
 
-        Report($"a value of '{name}' must be a non-empty string", value);
+        ReportError($"a value of '{name}' must be a non-empty string", value);
         return null;
     }
 
@@ -220,13 +220,13 @@ internal sealed class JsonFields
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var member in Value.Members)
         {
-            if (!_known.Contains(member.Name))
+            if (!_requestedNames.Contains(member.Name))
             {
-                _errors.Add(new JsonError($"'{member.Name}' is not a known property", member.At));
+                _errors.Add(new JsonError($"'{member.Name}' is not a known property", member.Position));
             }
             else if (!seen.Add(member.Name))
             {
-                _errors.Add(new JsonError($"'{member.Name}' is set more than once", member.At));
+                _errors.Add(new JsonError($"'{member.Name}' is set more than once", member.Position));
             }
         }
     }

@@ -13,7 +13,7 @@ internal sealed class JsonReader
 
     private readonly string _text;
     private readonly StringBuilder _buffer = new();
-    private int _at;
+    private int _position;
     private int _line = 1;
     private int _lineStart;
     private JsonError? _error;
@@ -23,124 +23,126 @@ internal sealed class JsonReader
         _text = text;
         if (text.Length > 0 && text[0] == '\uFEFF')
         {
-            _at = 1;
+            _position = 1;
             _lineStart = 1;
         }
     }
 
-    public static JsonResult Parse(string text)
+    public static JsonParseResult Parse(string text)
     {
         var reader = new JsonReader(text);
-        reader.SkipBlanks();
-        var root = reader.Value(0);
+        reader.SkipWhitespaceAndComments();
+        var root = reader.ReadValue(0);
         if (root is not null)
         {
-            reader.SkipBlanks();
-            if (reader._error is null && reader._at < text.Length)
+            reader.SkipWhitespaceAndComments();
+            if (reader._error is null && reader._position < text.Length)
             {
-                reader.Fail("unexpected text after the end of the document");
+                reader.RecordError("unexpected text after the end of the document");
             }
         }
 
-        return reader._error is { } error ? new JsonResult(null, error) : new JsonResult(root, null);
+        return reader._error is { } error ? new JsonParseResult(null, error) : new JsonParseResult(root, null);
     }
 
-    private TextPosition Here => new(_at, _line, _at - _lineStart + 1);
+    private TextPosition CurrentPosition => new(_position, _line, _position - _lineStart + 1);
 
-    private bool IsAt(char c) => _at < _text.Length && _text[_at] == c;
+    private bool IsAt(char c) => _position < _text.Length && _text[_position] == c;
 
-    private JsonValue? Value(int depth)
+    private JsonValue? ReadValue(int depth)
     {
         if (depth > MaxDepth)
         {
-            return Fail("the document is nested deeper than " + MaxDepth.ToString(CultureInfo.InvariantCulture) + " levels");
+            return RecordError(
+                "the document is nested deeper than " + MaxDepth.ToString(CultureInfo.InvariantCulture) + " levels"
+            );
         }
 
-        if (_at >= _text.Length)
+        if (_position >= _text.Length)
         {
-            return Fail("the document ends where a value is expected");
+            return RecordError("the document ends where a value is expected");
         }
 
-        var start = Here;
-        switch (_text[_at])
+        var start = CurrentPosition;
+        switch (_text[_position])
         {
             case '{':
-                return Object(start, depth);
+                return ReadObject(start, depth);
             case '[':
-                return Array(start, depth);
+                return ReadArray(start, depth);
             case '"':
-                return String() is { } text
-                    ? new JsonValue(JsonKind.String, start) { Text = text, Length = _at - start.Offset }
+                return ReadString() is { } text
+                    ? new JsonValue(JsonKind.String, start) { Text = text, Length = _position - start.Offset }
                     : null;
             default:
-                return Word(start);
+                return ReadKeywordOrNumber(start);
         }
     }
 
-    private JsonValue? Object(TextPosition start, int depth)
+    private JsonValue? ReadObject(TextPosition start, int depth)
     {
         var members = new List<JsonMember>();
-        _at++;
+        _position++;
         while (true)
         {
-            SkipBlanks();
+            SkipWhitespaceAndComments();
             if (IsAt('}'))
             {
-                _at++;
+                _position++;
                 return _error is null
-                    ? new JsonValue(JsonKind.Object, start) { Members = members, Length = _at - start.Offset }
+                    ? new JsonValue(JsonKind.Object, start) { Members = members, Length = _position - start.Offset }
                     : null;
             }
 
-            var nameAt = Here;
-            if (!IsAt('"') || String() is not { } name)
+            var namePosition = CurrentPosition;
+            if (!IsAt('"') || ReadString() is not { } name)
             {
-                return Fail("a quoted name or '}' is expected");
+                return RecordError("a quoted name or '}' is expected");
             }
 
-            SkipBlanks();
+            SkipWhitespaceAndComments();
             if (!IsAt(':'))
             {
-                return Fail("':' is expected");
+                return RecordError("':' is expected");
             }
 
-            _at++;
-            SkipBlanks();
-            if (Value(depth + 1) is not { } value)
+            _position++;
+            SkipWhitespaceAndComments();
+            if (ReadValue(depth + 1) is not { } value)
             {
                 return null;
             }
 
-            members.Add(new JsonMember(name, nameAt, value));
-            if (!Separator('}'))
+            members.Add(new JsonMember(name, namePosition, value));
+            if (!TryReadSeparator('}'))
             {
                 return null;
             }
         }
     }
 
-    private JsonValue? Array(TextPosition start, int depth)
+    private JsonValue? ReadArray(TextPosition start, int depth)
     {
         var items = new List<JsonValue>();
-        _at++;
+        _position++;
         while (true)
         {
-            SkipBlanks();
+            SkipWhitespaceAndComments();
             if (IsAt(']'))
             {
-                _at++;
+                _position++;
                 return _error is null
-                    ? new JsonValue(JsonKind.Array, start) { Items = items, Length = _at - start.Offset }
+                    ? new JsonValue(JsonKind.Array, start) { Items = items, Length = _position - start.Offset }
                     : null;
             }
 
-            if (Value(depth + 1) is not { } value)
+            if (ReadValue(depth + 1) is not { } value)
             {
                 return null;
             }
 
             items.Add(value);
-            if (!Separator(']'))
+            if (!TryReadSeparator(']'))
             {
                 return null;
             }
@@ -150,12 +152,12 @@ internal sealed class JsonReader
     /// <summary>
     /// Consumes a comma, or stops before the closing bracket. Records an error and returns false for anything else.
     /// </summary>
-    private bool Separator(char close)
+    private bool TryReadSeparator(char close)
     {
-        SkipBlanks();
+        SkipWhitespaceAndComments();
         if (IsAt(','))
         {
-            _at++;
+            _position++;
             return true;
         }
 
@@ -164,18 +166,18 @@ internal sealed class JsonReader
             return true;
         }
 
-        Fail("',' or '" + close + "' is expected");
+        RecordError("',' or '" + close + "' is expected");
         return false;
     }
 
-    private JsonValue? Word(TextPosition start)
+    private JsonValue? ReadKeywordOrNumber(TextPosition start)
     {
-        while (_at < _text.Length && (char.IsLetterOrDigit(_text[_at]) || _text[_at] is '-' or '+' or '.'))
+        while (_position < _text.Length && (char.IsLetterOrDigit(_text[_position]) || _text[_position] is '-' or '+' or '.'))
         {
-            _at++;
+            _position++;
         }
 
-        var word = _text.Substring(start.Offset, _at - start.Offset);
+        var word = _text.Substring(start.Offset, _position - start.Offset);
         JsonKind? kind = word switch
         {
             "true" => JsonKind.True,
@@ -188,40 +190,40 @@ internal sealed class JsonReader
         };
         if (kind is null)
         {
-            _at = start.Offset;
-            return Fail("a value is expected");
+            _position = start.Offset;
+            return RecordError("a value is expected");
         }
 
         return new JsonValue(kind.Value, start) { Text = word, Length = word.Length };
     }
 
-    private string? String()
+    private string? ReadString()
     {
-        var start = ++_at;
-        while (_at < _text.Length && _text[_at] is not ('"' or '\\' or '\n'))
+        var start = ++_position;
+        while (_position < _text.Length && _text[_position] is not ('"' or '\\' or '\n'))
         {
-            _at++;
+            _position++;
         }
 
         if (IsAt('"'))
         {
-            return _text.Substring(start, _at++ - start);
+            return _text.Substring(start, _position++ - start);
         }
 
-        _buffer.Clear().Append(_text, start, _at - start);
-        while (_at < _text.Length)
+        _buffer.Clear().Append(_text, start, _position - start);
+        while (_position < _text.Length)
         {
-            var c = _text[_at];
+            var c = _text[_position];
             switch (c)
             {
                 case '"':
-                    _at++;
+                    _position++;
                     return _buffer.ToString();
                 case '\n':
-                    Fail("a string is not closed on its line");
+                    RecordError("a string is not closed on its line");
                     return null;
                 case '\\':
-                    if (!Escape())
+                    if (!TryReadEscapeSequence())
                     {
                         return null;
                     }
@@ -229,19 +231,19 @@ internal sealed class JsonReader
                     break;
                 default:
                     _buffer.Append(c);
-                    _at++;
+                    _position++;
                     break;
             }
         }
 
-        Fail("a string is not closed");
+        RecordError("a string is not closed");
         return null;
     }
 
-    private bool Escape()
+    private bool TryReadEscapeSequence()
     {
-        var c = _at + 1 < _text.Length ? _text[_at + 1] : '\0';
-        var plain = c switch
+        var c = _position + 1 < _text.Length ? _text[_position + 1] : '\0';
+        var unescaped = c switch
         {
             '"' or '\\' or '/' => c,
             'b' => '\b',
@@ -251,18 +253,18 @@ internal sealed class JsonReader
             't' => '\t',
             _ => '\0',
         };
-        if (plain != '\0')
+        if (unescaped != '\0')
         {
-            _buffer.Append(plain);
-            _at += 2;
+            _buffer.Append(unescaped);
+            _position += 2;
             return true;
         }
 
         if (
             c == 'u'
-            && _at + 6 <= _text.Length
+            && _position + 6 <= _text.Length
             && int.TryParse(
-                _text.Substring(_at + 2, 4),
+                _text.Substring(_position + 2, 4),
                 NumberStyles.AllowHexSpecifier,
                 CultureInfo.InvariantCulture,
                 out var code
@@ -270,35 +272,35 @@ internal sealed class JsonReader
         )
         {
             _buffer.Append((char)code);
-            _at += 6;
+            _position += 6;
             return true;
         }
 
-        Fail("an escape sequence is not valid");
+        RecordError("an escape sequence is not valid");
         return false;
     }
 
-    private void SkipBlanks()
+    private void SkipWhitespaceAndComments()
     {
-        while (_at < _text.Length)
+        while (_position < _text.Length)
         {
-            var c = _text[_at];
+            var c = _text[_position];
             if (c == '\n')
             {
-                NewLine();
+                AdvanceToNextLine();
             }
             else if (c is ' ' or '\t' or '\r')
             {
-                _at++;
+                _position++;
             }
-            else if (c == '/' && _at + 1 < _text.Length && _text[_at + 1] == '/')
+            else if (c == '/' && _position + 1 < _text.Length && _text[_position + 1] == '/')
             {
-                var end = _text.IndexOf('\n', _at);
-                _at = end < 0 ? _text.Length : end;
+                var end = _text.IndexOf('\n', _position);
+                _position = end < 0 ? _text.Length : end;
             }
-            else if (c == '/' && _at + 1 < _text.Length && _text[_at + 1] == '*')
+            else if (c == '/' && _position + 1 < _text.Length && _text[_position + 1] == '*')
             {
-                if (!SkipBlock())
+                if (!TrySkipBlockComment())
                 {
                     return;
                 }
@@ -310,42 +312,42 @@ internal sealed class JsonReader
         }
     }
 
-    private bool SkipBlock()
+    private bool TrySkipBlockComment()
     {
-        var end = _text.IndexOf("*/", _at + 2, StringComparison.Ordinal);
+        var end = _text.IndexOf("*/", _position + 2, StringComparison.Ordinal);
         if (end < 0)
         {
-            Fail("a comment is not closed");
-            _at = _text.Length;
+            RecordError("a comment is not closed");
+            _position = _text.Length;
             return false;
         }
 
-        while (_at < end)
+        while (_position < end)
         {
-            if (_text[_at] == '\n')
+            if (_text[_position] == '\n')
             {
-                NewLine();
+                AdvanceToNextLine();
             }
             else
             {
-                _at++;
+                _position++;
             }
         }
 
-        _at = end + 2;
+        _position = end + 2;
         return true;
     }
 
-    private void NewLine()
+    private void AdvanceToNextLine()
     {
-        _at++;
+        _position++;
         _line++;
-        _lineStart = _at;
+        _lineStart = _position;
     }
 
-    private JsonValue? Fail(string reason)
+    private JsonValue? RecordError(string reason)
     {
-        _error ??= new JsonError(reason, Here);
+        _error ??= new JsonError(reason, CurrentPosition);
         return null;
     }
 }

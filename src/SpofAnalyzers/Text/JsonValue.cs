@@ -19,8 +19,8 @@ internal readonly record struct TextPosition(int Offset, int Line, int Column);
 
 /// <summary>Represents a JSON value and its position in the source text.</summary>
 /// <param name="Kind">The JSON type of the value.</param>
-/// <param name="At">The position of the value's first character.</param>
-internal sealed record JsonValue(JsonKind Kind, TextPosition At)
+/// <param name="Position">The position of the value's first character.</param>
+internal sealed record JsonValue(JsonKind Kind, TextPosition Position)
 {
     /// <summary>The decoded string, or the source text of a number, Boolean or null. Empty for objects and arrays.</summary>
     public string Text { get; init; } = "";
@@ -38,14 +38,14 @@ internal sealed record JsonValue(JsonKind Kind, TextPosition At)
 
 /// <summary>Represents a property of a JSON object.</summary>
 /// <param name="Name">The decoded property name.</param>
-/// <param name="At">The position of the name's opening quote.</param>
+/// <param name="Position">The position of the name's opening quote.</param>
 /// <param name="Value">The property value.</param>
-internal sealed record JsonMember(string Name, TextPosition At, JsonValue Value);
+internal sealed record JsonMember(string Name, TextPosition Position, JsonValue Value);
 
 /// <summary>Describes a syntax or validation error in a JSON document.</summary>
 /// <param name="Reason">A one-sentence description of the error.</param>
-/// <param name="At">The position of the error.</param>
-internal sealed record JsonError(string Reason, TextPosition At);
+/// <param name="Position">The position of the error.</param>
+internal sealed record JsonError(string Reason, TextPosition Position);
 
 /// <summary>The result of parsing JSON. Exactly one of the root value and the error is set.</summary>
-internal readonly record struct JsonResult(JsonValue? Root, JsonError? Error);
+internal readonly record struct JsonParseResult(JsonValue? Root, JsonError? Error);

@@ -3,13 +3,13 @@ namespace Spof.Text;
 /// <summary>Recognizes hosts of well-known third parties, and of cloud services that provide failover behind one name.</summary>
 internal static class KnownHosts
 {
-    public const string Telemetry = "telemetry";
+    public const string TelemetryCategory = "telemetry";
 
-    public const string Payments = "payments";
+    public const string PaymentsCategory = "payments";
 
-    private static readonly Dictionary<string, string> SaasSuffixes = Table(
+    private static readonly Dictionary<string, string> SaasCategoriesBySuffix = CreateCategoryLookup(
         (
-            Payments,
+            PaymentsCategory,
             """
             api.stripe.com api-m.paypal.com api-m.sandbox.paypal.com api.paypal.com api.braintreegateway.com connect.squareup.com
             api.mollie.com api.razorpay.com api.klarna.com api.gocardless.com api.checkout.com
@@ -52,7 +52,7 @@ internal static class KnownHosts
         ("cdn", "api.fastly.com api.cloudflare.com api.prerender.io"),
         ("search", "algolia.net algolianet.com api.contentful.com"),
         (
-            Telemetry,
+            TelemetryCategory,
             """
             ingest.sentry.io applicationinsights.azure.com dc.services.visualstudio.com api.honeycomb.io datadoghq.com newrelic.com
             api.segment.io
@@ -63,11 +63,11 @@ internal static class KnownHosts
     /// <summary>Host patterns with one variable part, given as the text before it and the text after it.</summary>
     private static readonly (string Before, string After, string Category)[] SaasPatterns =
     [
-        ("checkout-", ".adyen.com", Payments),
-        ("pay-api.amazon.", "", Payments),
+        ("checkout-", ".adyen.com", PaymentsCategory),
+        ("pay-api.amazon.", "", PaymentsCategory),
         ("cognito-idp.", ".amazonaws.com", "identity"),
         ("email.", ".amazonaws.com", "email"),
-        ("otlp.", "", Telemetry),
+        ("otlp.", "", TelemetryCategory),
     ];
 
     private static readonly HashSet<string> ManagedSuffixes = new(
@@ -84,7 +84,7 @@ internal static class KnownHosts
         StringComparer.Ordinal
     );
 
-    private static readonly HashSet<string> IdentifierAuthorities = new(
+    private static readonly HashSet<string> IdentifierUriHosts = new(
         """
         www.w3.org schemas.xmlsoap.org schemas.microsoft.com schemas.openxmlformats.org docs.oasis-open.org purl.org www.sitemaps.org
         www.itunes.com www.idpf.org tools.ietf.org datatracker.ietf.org opensource.org creativecommons.org json-schema.org
@@ -94,22 +94,22 @@ internal static class KnownHosts
 
     /// <summary>Returns true for a host whose URIs only identify a schema, claim or license and are never called.</summary>
     /// <param name="name">The host, in lowercase.</param>
-    public static bool IsIdentifierAuthority(string name) =>
-        IdentifierAuthorities.Contains(name) || name.StartsWith("xmlns.", StringComparison.Ordinal);
+    public static bool IsIdentifierUriHost(string name) =>
+        IdentifierUriHosts.Contains(name) || name.StartsWith("xmlns.", StringComparison.Ordinal);
 
     /// <summary>Returns the category of a well-known third-party service, or null if the host is not one.</summary>
     /// <param name="name">The host, in lowercase.</param>
     /// <param name="path">The URI path, or null if it is unknown.</param>
-    public static string? SaasCategory(string name, string? path)
+    public static string? FindSaasCategory(string name, string? path)
     {
         if (name == "www.google.com")
         {
             return path?.StartsWith("/recaptcha/", StringComparison.OrdinalIgnoreCase) == true ? "compliance" : null;
         }
 
-        for (var start = 0; start >= 0; start = HostClassifier.NextLabel(name, start))
+        for (var start = 0; start >= 0; start = HostClassifier.FindNextLabel(name, start))
         {
-            if (SaasSuffixes.TryGetValue(start == 0 ? name : name.Substring(start), out var category))
+            if (SaasCategoriesBySuffix.TryGetValue(start == 0 ? name : name.Substring(start), out var category))
             {
                 return category;
             }
@@ -132,13 +132,13 @@ internal static class KnownHosts
 
     /// <summary>Returns true for the endpoint of a managed cloud service, which is backed by more than one machine.</summary>
     /// <param name="name">The host, in lowercase.</param>
-    public static bool IsManaged(string name)
+    public static bool IsManagedCloudService(string name)
     {
-        for (var start = HostClassifier.NextLabel(name, 0); start >= 0; start = HostClassifier.NextLabel(name, start))
+        for (var start = HostClassifier.FindNextLabel(name, 0); start >= 0; start = HostClassifier.FindNextLabel(name, start))
         {
             if (ManagedSuffixes.Contains(name.Substring(start)))
             {
-                return !IsVirtualMachine(name);
+                return !IsEc2InstanceName(name);
             }
         }
 
@@ -148,10 +148,10 @@ internal static class KnownHosts
     /// <summary>
     /// Returns true for the public name of an EC2 instance, such as <c>ec2-3-4-5-6.compute-1.amazonaws.com</c>.
     /// </summary>
-    private static bool IsVirtualMachine(string name) =>
+    private static bool IsEc2InstanceName(string name) =>
         name.StartsWith("ec2-", StringComparison.Ordinal) && name.IndexOf(".compute", StringComparison.Ordinal) > 0;
 
-    private static Dictionary<string, string> Table(params (string Category, string Suffixes)[] rows)
+    private static Dictionary<string, string> CreateCategoryLookup(params (string Category, string Suffixes)[] rows)
     {
         var table = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (category, suffixes) in rows)

@@ -59,7 +59,7 @@ internal sealed record ParsedEndpoint(
 /// <summary>Holds the endpoints and options that were parsed from a URI, connection string or host list.</summary>
 internal sealed record ParsedAddress
 {
-    public static ParsedAddress Nothing { get; } = new();
+    public static ParsedAddress Empty { get; } = new();
 
     public AddressForm Form { get; init; }
 
@@ -75,5 +75,5 @@ internal sealed record ParsedAddress
     public IReadOnlyList<string> Options { get; init; } = [];
 
     /// <summary>The command timeout in seconds. Null if it is not specified, and 0 if there is no limit.</summary>
-    public double? CommandSeconds { get; init; }
+    public double? CommandTimeoutSeconds { get; init; }
 }

@@ -6,7 +6,7 @@ internal static class Redaction
     public const string Mask = "***";
 
     /// <summary>The minimum length of a word that is recognized as a key or token by its pattern.</summary>
-    public const int ShortestKey = 10;
+    public const int MinSecretLength = 10;
 
     private static readonly HashSet<string> SecretWords = new(StringComparer.Ordinal)
     {
@@ -48,7 +48,7 @@ internal static class Redaction
     /// <summary>
     /// Final words that mark a key as metadata about a secret, as in <c>TokenLifetime</c> or <c>SecretName</c>.
     /// </summary>
-    private static readonly HashSet<string> HarmlessEndings = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> NonSecretSuffixWords = new(StringComparer.Ordinal)
     {
         "url",
         "uri",
@@ -80,7 +80,7 @@ internal static class Redaction
         "mode",
     };
 
-    private static readonly HashSet<string> KeyKinds = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> SecretKeyQualifiers = new(StringComparer.Ordinal)
     {
         "api",
         "access",
@@ -110,7 +110,7 @@ internal static class Redaction
     };
 
     /// <summary>The names of configuration sections that contain only secrets.</summary>
-    private static readonly HashSet<string> SecretGroups = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> SecretSectionNames = new(StringComparer.Ordinal)
     {
         "passwords",
         "secrets",
@@ -119,7 +119,7 @@ internal static class Redaction
         "credentials",
     };
 
-    private static readonly string[] SecretStarts =
+    private static readonly string[] SecretValuePrefixes =
     [
         "eyJ",
         "AKIA",
@@ -154,9 +154,9 @@ internal static class Redaction
         var segments = key.Replace("__", ":").Split(':');
         for (var i = 0; i < segments.Length; i++)
         {
-            var words = KeyWords.SplitIntoWords(segments[i]);
+            var words = NameTokenizer.SplitIntoWords(segments[i]);
             var isLeaf = i == segments.Length - 1;
-            if (words.Count > 0 && (isLeaf ? IsSecretName(words) : words.Count == 1 && SecretGroups.Contains(words[0])))
+            if (words.Count > 0 && (isLeaf ? IsSecretName(words) : words.Count == 1 && SecretSectionNames.Contains(words[0])))
             {
                 return true;
             }
@@ -168,7 +168,7 @@ internal static class Redaction
     /// <summary>Returns true if the key name indicates that its value is a user name.</summary>
     public static bool IsUserKey(string key)
     {
-        var words = KeyWords.SplitIntoWords(ConfigurationKey.Leaf(ConfigurationKey.Normalize(key)));
+        var words = NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(ConfigurationKey.Normalize(key)));
         return words.Count > 0
             && (
                 words[words.Count - 1] is "user" or "username" or "login" or "userid" or "uid"
@@ -177,12 +177,12 @@ internal static class Redaction
     }
 
     /// <summary>Returns true if the value looks like a password, token or key, or contains one.</summary>
-    public static bool LooksSecret(string value)
+    public static bool IsLikelySecret(string value)
     {
-        foreach (var start in SecretStarts)
+        foreach (var start in SecretValuePrefixes)
         {
             if (
-                value.Length >= ShortestKey
+                value.Length >= MinSecretLength
                 && value[0] == start[0]
                 && value.Length >= start.Length + (start.Length <= 3 ? 16 : 6)
                 && value.StartsWith(start, StringComparison.Ordinal)
@@ -192,25 +192,25 @@ internal static class Redaction
             }
         }
 
-        return HasUserInfo(value) || IsRandom(value) || SecretPairs.Any(value);
+        return HasUserInfo(value) || IsMachineGenerated(value) || SecretPairScanner.ContainsSecretPair(value);
     }
 
     /// <summary>Returns the path of a URL or route without its query and with every secret replaced by <c>***</c>.</summary>
-    public static string Path(string path) => PathText.PathOfUrl(path);
+    public static string RedactPath(string path) => UrlPathRedactor.RedactPath(path);
 
     /// <summary>Returns the text with every secret replaced by <c>***</c>.</summary>
-    public static string Text(string text) => RedactedText.Redact(text);
+    public static string RedactText(string text) => TextRedactor.Redact(text);
 
     /// <summary>
     /// Returns a line of code with every secret replaced by <c>***</c>, including literals that reach a connection string on the
     /// same line through a variable.
     /// </summary>
-    public static string CodeLine(string line) => Text(CodeSecrets.WithoutBareLiterals(line));
+    public static string RedactCodeLine(string line) => RedactText(CodeSecretScanner.MaskStandaloneLiterals(line));
 
     /// <summary>
     /// Returns true for a long word that looks machine-generated, such as a GUID, a hash, Base64 data or a generated key.
     /// </summary>
-    public static bool IsRandom(string word)
+    public static bool IsMachineGenerated(string word)
     {
         if (word.Length < 16 || word.Length > 4096)
         {
@@ -221,7 +221,7 @@ internal static class Redaction
             lower = 0,
             upper = 0,
             other = 0,
-            switches = 0;
+            classChanges = 0;
         var previous = CharacterClass.Invalid;
         foreach (var c in word)
         {
@@ -255,7 +255,7 @@ internal static class Redaction
             var startsWord = previous == CharacterClass.Uppercase && current == CharacterClass.Lowercase;
             if (current != previous && !startsWord && current != CharacterClass.Symbol && previous != CharacterClass.Symbol)
             {
-                switches++;
+                classChanges++;
             }
 
             previous = current;
@@ -264,10 +264,10 @@ internal static class Redaction
         var letters = lower + upper;
         if (digits == 0)
         {
-            return letters >= 32 && lower > 0 && upper > 0 && switches * 3 >= word.Length;
+            return letters >= 32 && lower > 0 && upper > 0 && classChanges * 3 >= word.Length;
         }
 
-        return letters > 0 && (other <= 8) && digits >= 3 && switches >= 5 && switches * 6 >= word.Length;
+        return letters > 0 && (other <= 8) && digits >= 3 && classChanges >= 5 && classChanges * 6 >= word.Length;
     }
 
     /// <summary>Returns true for <c>user:password@host</c>, with or without a scheme.</summary>
@@ -288,7 +288,7 @@ internal static class Redaction
     private static bool IsSecretName(List<string> words)
     {
         var last = words[words.Count - 1];
-        if (words.Count > 1 && HarmlessEndings.Contains(last))
+        if (words.Count > 1 && NonSecretSuffixWords.Contains(last))
         {
             return false;
         }
@@ -312,7 +312,7 @@ internal static class Redaction
         }
 
         // Matches "Jwt:Key", "AccountKey" and "SharedAccessKey", but not "RoutingKey" or "PartitionKey".
-        return last is "key" or "keys" && (words.Count == 1 || KeyKinds.Contains(words[words.Count - 2]));
+        return last is "key" or "keys" && (words.Count == 1 || SecretKeyQualifiers.Contains(words[words.Count - 2]));
     }
 
     private enum CharacterClass

@@ -6,7 +6,7 @@ namespace Spof.Text;
 /// </summary>
 internal static class TopLevelDomains
 {
-    private static readonly HashSet<string> All = new(
+    private static readonly HashSet<string> PublicDomains = new(
         """
         aaa aarp abarth abb abbott abbvie abc able abogado abudhabi ac academy accenture accountant accountants aco actor ad ads adult ae
         aeg aero aetna af afl africa ag agakhan agency ai aig airbus airforce airtel akdn al alfaromeo alibaba alipay allfinanz allstate
@@ -76,9 +76,9 @@ internal static class TopLevelDomains
 
     /// <summary>Returns true if the last label of the name is a public top-level domain.</summary>
     /// <param name="name">A dotted host name, in lowercase.</param>
-    public static bool End(string name)
+    public static bool HasPublicTopLevelDomain(string name)
     {
         var last = name.Substring(name.LastIndexOf('.') + 1);
-        return All.Contains(last) || last.StartsWith("xn--", StringComparison.Ordinal);
+        return PublicDomains.Contains(last) || last.StartsWith("xn--", StringComparison.Ordinal);
     }
 }

@@ -10,13 +10,13 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.Availability;
 
-/// <summary>The system as an Open-PSA file: whoever reads it finds the same unavailability.</summary>
+/// <summary>Tests that the Open-PSA export of a system has the same unavailability as the system.</summary>
 public sealed class OpenPsaExportTests
 {
     private const string Scram = "/usr/bin/scram";
 
     [Fact]
-    public void What_is_read_back_gives_the_same_unavailability()
+    public void An_export_that_is_read_back_has_the_same_unavailability()
     {
         var asked = 0;
         for (var seed = 0; seed < 150; seed++)
@@ -25,7 +25,7 @@ public sealed class OpenPsaExportTests
             var model = OpenPsaReader.Read([new MemoryStream(Export(target))]);
             foreach (
                 var estimate in AvailabilityAnalysis
-                    .Estimate(new TargetIndex(target), AvailabilityFigures.Default)
+                    .Estimate(new TargetIndex(target), AvailabilityDefaults.Default)
                     .EntryPoints.Where(e => e.Percent is not null)
             )
             {
@@ -39,7 +39,7 @@ public sealed class OpenPsaExportTests
     }
 
     [Fact]
-    public void The_reference_solver_agrees()
+    public void The_reference_solver_computes_the_same_unavailability()
     {
         Assert.SkipUnless(File.Exists(Scram), "scram is not installed");
         var folder = Directory.CreateTempSubdirectory("spof-opsa-");
@@ -53,11 +53,11 @@ public sealed class OpenPsaExportTests
                 var found = Solve(file);
                 foreach (
                     var estimate in AvailabilityAnalysis
-                        .Estimate(new TargetIndex(target), AvailabilityFigures.Default)
+                        .Estimate(new TargetIndex(target), AvailabilityDefaults.Default)
                         .EntryPoints.Where(e => e.Percent < 100)
                 )
                 {
-                    // It prints six digits.
+                    // The reference solver prints six digits.
                     var unavailability = 1 - (estimate.Percent!.Value / 100);
                     Assert.Equal(
                         unavailability,

@@ -5,7 +5,7 @@ using static Spof.Analysis.Tests.SystemBuilder;
 
 namespace Spof.Analysis.Tests.Availability;
 
-/// <summary>Availabilities that others have worked out by hand, from the same figures.</summary>
+/// <summary>Compares estimates with published availabilities that were calculated by hand from the same figures.</summary>
 public sealed class PublishedAnswerTests
 {
     private static readonly (string Name, double Percent)[] OneRegion =
@@ -25,34 +25,34 @@ public sealed class PublishedAnswerTests
     ];
 
     [Fact]
-    public void A_web_application_in_a_development_environment()
+    public void A_development_web_application_has_the_published_availability()
     {
-        var system = Shared();
-        Region(system, "", OneRegion);
-        system.Needs("web", "App Service");
-        Assert.Equal(99.616, Percent(system), 0.0005);
+        var system = CreateSharedServices();
+        AddRegion(system, "", OneRegion);
+        system.AddDependency("web", "App Service");
+        Assert.Equal(99.616, EstimatePercent(system), 0.0005);
     }
 
     [Fact]
-    public void The_same_behind_private_links()
+    public void A_web_application_behind_private_links_has_the_published_availability()
     {
-        var system = Shared();
-        Region(system, "", [.. OneRegion, .. Network]);
-        system.Needs("web", "App Service");
-        Assert.Equal(99.546, Percent(system), 0.0005);
+        var system = CreateSharedServices();
+        AddRegion(system, "", [.. OneRegion, .. Network]);
+        system.AddDependency("web", "App Service");
+        Assert.Equal(99.546, EstimatePercent(system), 0.0005);
     }
 
     [Fact]
     public void Two_regions_share_the_front_door_and_the_directory()
     {
-        var system = Shared();
-        Region(system, " 1", [.. OneRegion, .. Network]);
-        Region(system, " 2", [.. OneRegion, .. Network]);
-        system.NeedsOf(1, "web", "App Service 1", "App Service 2");
+        var system = CreateSharedServices();
+        AddRegion(system, " 1", [.. OneRegion, .. Network]);
+        AddRegion(system, " 2", [.. OneRegion, .. Network]);
+        system.AddAlternatives(1, "web", "App Service 1", "App Service 2");
 
         // The published 99.9779 % counts the two shared services once per region.
-        Assert.Equal(99.9781, Percent(system), 0.00005);
-        var whole = 1 - (Percent(system, "Front Door", "Entra ID") / 100);
+        Assert.Equal(99.9781, EstimatePercent(system), 0.00005);
+        var whole = 1 - (EstimatePercent(system, "Front Door", "Entra ID") / 100);
         Assert.Equal(1 - 0.995658, Math.Sqrt(whole), 0.0000005);
     }
 
@@ -60,39 +60,41 @@ public sealed class PublishedAnswerTests
     [InlineData(1, 0.99)]
     [InlineData(2, 0.99)]
     [InlineData(5, 0.9)]
-    public void A_shared_component_caps_what_redundancy_wins(int instances, double each)
+    public void A_shared_component_limits_the_benefit_of_redundancy(int instances, double each)
     {
         // M. Brooker: A = D (1 - (1 - a)^N).
         const double Shared = 0.999;
         var system = new SystemBuilder()
-            .Component(Route("web"))
-            .Component(Stated(Made("service") with { Instances = Count.Exactly(instances) }, 100 * each))
-            .Component(Stated(Made("shared"), 100 * Shared))
-            .Needs("web", "service")
-            .Needs("web", "shared")
-            .Entry("web");
-        Assert.Equal(100 * Shared * (1 - Math.Pow(1 - each, instances)), Percent(system), 1e-9);
+            .AddComponent(CreateRoute("web"))
+            .AddComponent(
+                WithAvailability(CreateComponent("service") with { Instances = Count.FromExact(instances) }, 100 * each)
+            )
+            .AddComponent(WithAvailability(CreateComponent("shared"), 100 * Shared))
+            .AddDependency("web", "service")
+            .AddDependency("web", "shared")
+            .AddEntryPoint("web");
+        Assert.Equal(100 * Shared * (1 - Math.Pow(1 - each, instances)), EstimatePercent(system), 1e-9);
     }
 
     [Theory]
     [InlineData(3, 2)]
     [InlineData(5, 3)]
     [InlineData(1000, 990)]
-    public void So_many_of_n_instances_are_needed(int instances, int required)
+    public void The_availability_of_k_of_n_instances_is_computed_correctly(int instances, int required)
     {
         const double Each = 0.995;
         var system = new SystemBuilder()
-            .Component(
-                Stated(
-                    Made("quorum") with
+            .AddComponent(
+                WithAvailability(
+                    CreateComponent("quorum") with
                     {
-                        Instances = Count.Exactly(instances),
-                        Required = Count.Exactly(required),
+                        Instances = Count.FromExact(instances),
+                        Required = Count.FromExact(required),
                     },
                     100 * Each
                 )
             )
-            .Entry("quorum");
+            .AddEntryPoint("quorum");
         double up = 0,
             ways = 1;
         for (var down = 0; down <= instances - required; down++)
@@ -101,47 +103,54 @@ public sealed class PublishedAnswerTests
             ways *= (instances - down) / (down + 1.0);
         }
 
-        Assert.Equal(100 * up, Percent(system), 1e-9);
+        Assert.Equal(100 * up, EstimatePercent(system), 1e-9);
     }
 
-    internal static Component Stated(Component component, double percent, bool isOfOneInstance = true) =>
+    internal static Component WithAvailability(Component component, double percent, bool isOfOneInstance = true) =>
         component with
         {
             Availability = new StatedAvailability(percent, false, isOfOneInstance, null, new SourcePosition("spof.yml", 3)),
         };
 
-    internal static Component Route(string id) => Made(id) with { Kind = ComponentKind.Route, CanFail = false };
+    internal static Component CreateRoute(string id) => CreateComponent(id) with { Kind = ComponentKind.Route, CanFail = false };
 
-    private static SystemBuilder Shared() =>
+    private static SystemBuilder CreateSharedServices() =>
         new SystemBuilder()
-            .Component(Route("web"))
-            .Component(Stated(Made("Front Door"), 99.99))
-            .Component(Stated(Made("Entra ID"), 99.99))
-            .Needs("web", "Front Door")
-            .Needs("web", "Entra ID")
-            .Entry("web");
+            .AddComponent(CreateRoute("web"))
+            .AddComponent(WithAvailability(CreateComponent("Front Door"), 99.99))
+            .AddComponent(WithAvailability(CreateComponent("Entra ID"), 99.99))
+            .AddDependency("web", "Front Door")
+            .AddDependency("web", "Entra ID")
+            .AddEntryPoint("web");
 
-    private static void Region(SystemBuilder system, string name, (string Name, double Percent)[] parts)
+    private static void AddRegion(SystemBuilder system, string name, (string Name, double Percent)[] parts)
     {
         foreach (var part in parts)
         {
-            system.Component(Stated(Made(part.Name + name), part.Percent));
+            system.AddComponent(WithAvailability(CreateComponent(part.Name + name), part.Percent));
             if (part.Name != OneRegion[0].Name)
             {
-                system.Needs(OneRegion[0].Name + name, part.Name + name);
+                system.AddDependency(OneRegion[0].Name + name, part.Name + name);
             }
         }
     }
 
-    private static double Percent(SystemBuilder system, params string[] perfect)
+    private static double EstimatePercent(SystemBuilder system, params string[] perfect)
     {
         var target = system.Build().Targets[0];
-        target = target with { Components = [.. target.Components.Select(c => perfect.Contains(c.Id) ? Stated(c, 100) : c)] };
+        target = target with
+        {
+            Components = [.. target.Components.Select(c => perfect.Contains(c.Id) ? WithAvailability(c, 100) : c)],
+        };
         var index = new TargetIndex(target);
-        var answers = AvailabilityAnalysis.Estimate(index, AvailabilityFigures.Default).EntryPoints;
+        var answers = AvailabilityAnalysis.Estimate(index, AvailabilityDefaults.Default).EntryPoints;
         Assert.Equal(
             answers.ToDictionary(e => (e.EntryPointId, e.Mode), e => e.Percent!.Value),
-            new KeptEstimates(index, AvailabilityFigures.Default, TestContext.Current.CancellationToken).Today
+            new AvailabilityEstimateCache(
+                index,
+                AvailabilityDefaults.Default,
+                TestContext.Current.CancellationToken
+            ).BaselinePercentages
         );
         return answers[0].Percent!.Value;
     }

@@ -5,7 +5,9 @@ using static Spof.Analysis.Tests.SystemBuilder;
 
 namespace Spof.Analysis.Tests.Availability;
 
-/// <summary>How long a single instance is away depends on what its platform does when its process ends and when its host is lost.</summary>
+/// <summary>
+/// Tests the downtime of a single instance, which depends on how its platform handles a process exit and a host failure.
+/// </summary>
 public sealed class SingleInstanceTests
 {
     private const double Restart = 12 * 30 / 60.0;
@@ -13,108 +15,126 @@ public sealed class SingleInstanceTests
     private const double HostsAYear = 0.56;
 
     [Theory]
-    [InlineData(SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere, Restart + (HostsAYear * 380 / 60))]
-    [InlineData(SelfRepair.OnExit, Relocation.WithVolume, Restart + (HostsAYear * 740 / 60))]
-    [InlineData(SelfRepair.OnExitOrUnhealthy, Relocation.OnceHostIsGone, Restart + (HostsAYear * 60))]
-    [InlineData(SelfRepair.OnExit, Relocation.None, Restart + (HostsAYear * 240))]
-    [InlineData(SelfRepair.None, Relocation.None, ByHand + (HostsAYear * 240))]
-    public void It_is_down_for_each_lost_process_and_each_lost_host(SelfRepair repair, Relocation relocation, double minutes) =>
-        Assert.Equal(minutes, Down(new SystemBuilder().Component(Service(repair, relocation)).Entry("web")), 0.5);
+    [InlineData(SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.Elsewhere, Restart + (HostsAYear * 380 / 60))]
+    [InlineData(SelfHealingPolicy.OnExit, RelocationPolicy.WithVolume, Restart + (HostsAYear * 740 / 60))]
+    [InlineData(SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.OnceHostIsGone, Restart + (HostsAYear * 60))]
+    [InlineData(SelfHealingPolicy.OnExit, RelocationPolicy.None, Restart + (HostsAYear * 240))]
+    [InlineData(SelfHealingPolicy.None, RelocationPolicy.None, ByHand + (HostsAYear * 240))]
+    public void Downtime_includes_each_process_failure_and_each_host_failure(
+        SelfHealingPolicy repair,
+        RelocationPolicy relocation,
+        double minutes
+    ) =>
+        Assert.Equal(
+            minutes,
+            EstimateDowntimeMinutes(new SystemBuilder().AddComponent(CreateService(repair, relocation)).AddEntryPoint("web")),
+            0.5
+        );
 
     [Fact]
-    public void A_host_that_others_share_is_told_apart_and_counts_once()
+    public void A_shared_host_is_a_separate_event_that_counts_once()
     {
-        var placed = In(DomainKind.Host, ("vm", 1));
+        var placed = CreatePlacement(FailureDomainKind.Host, ("vm", 1));
         var system = new SystemBuilder()
-            .Domain(DomainKind.Host, "vm")
-            .Component(Service(SelfRepair.OnExit, Relocation.None) with { Placements = [placed] });
-        Assert.Equal(Restart + (HostsAYear * 240), Down(system.Entry("web")), 0.5);
+            .AddDomain(FailureDomainKind.Host, "vm")
+            .AddComponent(CreateService(SelfHealingPolicy.OnExit, RelocationPolicy.None) with { Placements = [placed] });
+        Assert.Equal(Restart + (HostsAYear * 240), EstimateDowntimeMinutes(system.AddEntryPoint("web")), 0.5);
         Assert.Equal(
             (2 * Restart) + (HostsAYear * 240),
-            Down(
+            EstimateDowntimeMinutes(
                 system
-                    .Component(
-                        Service(SelfRepair.OnExit, Relocation.None) with
+                    .AddComponent(
+                        CreateService(SelfHealingPolicy.OnExit, RelocationPolicy.None) with
                         {
                             Id = "api",
                             Name = "api",
                             Placements = [placed],
                         }
                     )
-                    .Needs("web", "api")
+                    .AddDependency("web", "api")
             ),
             0.5
         );
     }
 
     [Fact]
-    public void Two_instances_on_one_host_are_away_until_they_run_elsewhere()
+    public void Two_instances_on_a_failed_host_are_down_until_they_are_rescheduled()
     {
-        var both = Service(SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere) with
+        var both = CreateService(SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.Elsewhere) with
         {
-            Instances = Count.Exactly(2),
-            Placements = [Together(DomainKind.Host, 2, 2)],
+            Instances = Count.FromExact(2),
+            Placements = [CreateUnnamedPlacement(FailureDomainKind.Host, 2, 2)],
         };
-        Assert.Equal(HostsAYear * 380 / 60, Down(new SystemBuilder().Component(both).Entry("web")), 0.05);
+        Assert.Equal(
+            HostsAYear * 380 / 60,
+            EstimateDowntimeMinutes(new SystemBuilder().AddComponent(both).AddEntryPoint("web")),
+            0.05
+        );
     }
 
     [Fact]
-    public void What_a_platform_does_is_read_favourably_where_it_is_not_known_and_unfavourably_at_the_lower_end()
+    public void Unknown_platform_recovery_is_optimistic_in_the_estimate_and_pessimistic_in_the_lower_bound()
     {
         var (known, unknown) = (
-            Estimate(SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere),
-            Estimate(SelfRepair.Unknown, Relocation.Unknown)
+            Estimate(SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.Elsewhere),
+            Estimate(SelfHealingPolicy.Unknown, RelocationPolicy.Unknown)
         );
         Assert.Equal(known.Percent, unknown.Percent);
-        Assert.Equal(Estimate(SelfRepair.None, Relocation.None).LowestPercent, unknown.LowestPercent);
+        Assert.Equal(Estimate(SelfHealingPolicy.None, RelocationPolicy.None).LowestPercent, unknown.LowestPercent);
         Assert.True(unknown.LowestPercent < known.LowestPercent);
 
-        static EntryPointAvailability Estimate(SelfRepair repair, Relocation relocation) =>
-            Of(new SystemBuilder().Component(Service(repair, relocation)).Entry("web"));
+        static EntryPointAvailability Estimate(SelfHealingPolicy repair, RelocationPolicy relocation) =>
+            EstimateAvailability(new SystemBuilder().AddComponent(CreateService(repair, relocation)).AddEntryPoint("web"));
     }
 
     [Fact]
-    public void Only_figures_of_the_user_make_an_estimate_exact()
+    public void An_estimate_is_exact_only_if_the_user_declared_all_figures()
     {
-        var stated = new SystemBuilder().Component(PublishedAnswerTests.Stated(Made("web"), 99.9)).Entry("web");
-        Assert.True(Of(stated).IsStated);
-        Assert.False(Of(stated.ThirdParty("pay.example.com").Needs("web", "host:pay.example.com")).IsStated);
+        var stated = new SystemBuilder()
+            .AddComponent(PublishedAnswerTests.WithAvailability(CreateComponent("web"), 99.9))
+            .AddEntryPoint("web");
+        Assert.True(EstimateAvailability(stated).IsStated);
+        Assert.False(
+            EstimateAvailability(stated.AddThirdParty("pay.example.com").AddDependency("web", "host:pay.example.com")).IsStated
+        );
     }
 
     [Fact]
-    public void The_page_shows_the_minutes_of_each_kind()
+    public void The_documentation_shows_the_downtime_of_each_recovery_kind()
     {
         var text = new StringBuilder();
         foreach (
             var (name, repair, relocation) in new[]
             {
-                ("Kubernetes, Deployment", SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere),
-                ("the same with a volume of one host", SelfRepair.OnExitOrUnhealthy, Relocation.WithVolume),
-                ("Kubernetes, StatefulSet", SelfRepair.OnExitOrUnhealthy, Relocation.OnceHostIsGone),
-                ("Compose, restart: always", SelfRepair.OnExit, Relocation.None),
-                ("Compose without restart", SelfRepair.None, Relocation.None),
+                ("Kubernetes, Deployment", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.Elsewhere),
+                ("the same with a volume of one host", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.WithVolume),
+                ("Kubernetes, StatefulSet", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.OnceHostIsGone),
+                ("Compose, restart: always", SelfHealingPolicy.OnExit, RelocationPolicy.None),
+                ("Compose without restart", SelfHealingPolicy.None, RelocationPolicy.None),
             }
         )
         {
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"{name, -36}{Down(new SystemBuilder().Component(Service(repair, relocation)).Entry("web")), 7:0.0} minutes a year\n"
+                $"{name, -36}{EstimateDowntimeMinutes(new SystemBuilder().AddComponent(CreateService(repair, relocation)).AddEntryPoint("web")), 7:0.0} minutes a year\n"
             );
         }
 
-        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.RepositoryRoot(), "docs", "analysis.md"))
+        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.FindRepositoryRoot(), "docs", "analysis.md"))
             .ReplaceLineEndings("\n");
         Assert.Contains("```text\n" + text + "```\n", page, StringComparison.Ordinal);
     }
 
-    private static Component Service(SelfRepair repair, Relocation relocation) =>
-        Made("web") with
+    private static Component CreateService(SelfHealingPolicy repair, RelocationPolicy relocation) =>
+        CreateComponent("web") with
         {
             Repair = repair,
             Relocation = relocation,
         };
 
-    private static EntryPointAvailability Of(SystemBuilder system) => system.Analyse().Targets[0].Availability!.EntryPoints[0];
+    private static EntryPointAvailability EstimateAvailability(SystemBuilder system) =>
+        system.Analyze().Targets[0].Availability!.EntryPoints[0];
 
-    private static double Down(SystemBuilder system) => EntryPointAvailability.MinutesPerYear(Of(system).Percent!.Value);
+    private static double EstimateDowntimeMinutes(SystemBuilder system) =>
+        EntryPointAvailability.GetDowntimeMinutesPerYear(EstimateAvailability(system).Percent!.Value);
 }

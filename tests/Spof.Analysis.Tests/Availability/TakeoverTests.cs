@@ -7,7 +7,7 @@ namespace Spof.Analysis.Tests.Availability;
 public sealed class TakeoverTests
 {
     [Fact]
-    public void A_takeover_that_fails_is_noticed_by_writers_alone()
+    public void An_unsuccessful_automatic_failover_affects_only_writes()
     {
         var (read, write) = Estimate(ReplicationStyle.PrimaryReplica, Failover.Automatic);
         Assert.True(write < read);
@@ -22,15 +22,24 @@ public sealed class TakeoverTests
 
     private static (double? Read, double? Write) Estimate(ReplicationStyle replication, Failover failover)
     {
-        var store = SystemBuilder.Made("db") with
+        var store = SystemBuilder.CreateComponent("db") with
         {
             Kind = ComponentKind.Database,
-            Instances = Count.Exactly(2),
+            Instances = Count.FromExact(2),
             Replication = replication,
             Failover = failover,
         };
-        var target = new SystemBuilder().Component("web", 3).Component(store).Needs("web", "db").Entry("web").Build().Targets[0];
-        var answers = AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default).EntryPoints;
-        return (answers.Single(a => a.Mode == Mode.Read).Percent, answers.Single(a => a.Mode == Mode.Write).Percent);
+        var target = new SystemBuilder()
+            .AddComponent("web", 3)
+            .AddComponent(store)
+            .AddDependency("web", "db")
+            .AddEntryPoint("web")
+            .Build()
+            .Targets[0];
+        var answers = AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityDefaults.Default).EntryPoints;
+        return (
+            answers.Single(a => a.Mode == OperationMode.Read).Percent,
+            answers.Single(a => a.Mode == OperationMode.Write).Percent
+        );
     }
 }

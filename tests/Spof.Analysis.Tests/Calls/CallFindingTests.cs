@@ -4,17 +4,17 @@ namespace Spof.Analysis.Tests.Calls;
 
 public sealed class CallFindingTests
 {
-    private static SystemBuilder Stacked(bool? hasBreaker = false) =>
+    private static SystemBuilder CreateStackedRetries(bool? hasBreaker = false) =>
         CallSystems
-            .Services("shop", "orders", "database")
-            .Calls("shop", "orders", retries: 3)
-            .Calls("orders", "database", retries: 2, hasBreaker: hasBreaker)
-            .Entry("shop");
+            .CreateServices("shop", "orders", "database")
+            .AddCall("shop", "orders", retries: 3)
+            .AddCall("orders", "database", retries: 2, hasBreaker: hasBreaker)
+            .AddEntryPoint("shop");
 
     [Fact]
-    public void Retries_in_two_layers_are_one_warning_with_the_factor_and_the_place_of_each()
+    public void Retries_in_two_layers_are_one_warning_with_the_factor_and_both_locations()
     {
-        var finding = Assert.Single(Stacked().Found("SPOF7020"));
+        var finding = Assert.Single(CreateStackedRetries().GetFindings("SPOF7020"));
         Assert.Equal((FindingLevel.Warning, "orders", Confidence.VeryHigh), (finding.Level, finding.NodeId, finding.Confidence));
         Assert.Equal(
             "Retries multiply (4 by 'shop' × 3 by 'orders'). If 'database' fails, one request to 'shop' can cause 12 calls to it. "
@@ -27,61 +27,61 @@ public sealed class CallFindingTests
     [Theory]
     [InlineData(true, "A circuit breaker on this path stops the retries after some failures.")]
     [InlineData(null, "It is unknown whether a circuit breaker stops the retries.")]
-    public void A_breaker_or_one_that_may_be_there_makes_it_a_note(bool? hasBreaker, string end)
+    public void A_known_or_possible_circuit_breaker_lowers_stacked_retries_to_a_note(bool? hasBreaker, string end)
     {
-        var finding = Assert.Single(Stacked(hasBreaker).Found("SPOF7020"));
+        var finding = Assert.Single(CreateStackedRetries(hasBreaker).GetFindings("SPOF7020"));
         Assert.Equal(FindingLevel.Note, finding.Level);
         Assert.EndsWith(end, finding.Fix, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Retries_in_one_layer_are_none_whatever_their_number_and_wherever_they_stand()
+    public void Retries_in_a_single_layer_are_never_reported()
     {
         Assert.Empty(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders", retries: 20)
-                .Calls("orders", "database")
-                .Entry("shop")
-                .Found("SPOF7020")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders", retries: 20)
+                .AddCall("orders", "database")
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7020")
         );
         Assert.Empty(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders")
-                .Calls("orders", "database", retries: 20)
-                .Entry("shop")
-                .Found("SPOF7020")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders")
+                .AddCall("orders", "database", retries: 20)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7020")
         );
     }
 
     [Fact]
-    public void Two_attempts_in_each_of_three_layers_are_too_few_to_matter()
+    public void Two_attempts_in_each_of_three_layers_are_not_reported()
     {
         Assert.Empty(
             CallSystems
-                .Services("a", "b", "c", "d")
-                .Calls("a", "b", retries: 1)
-                .Calls("b", "c", retries: 1)
-                .Calls("c", "d", retries: 1)
-                .Entry("a")
-                .Found("SPOF7020")
+                .CreateServices("a", "b", "c", "d")
+                .AddCall("a", "b", retries: 1)
+                .AddCall("b", "c", retries: 1)
+                .AddCall("c", "d", retries: 1)
+                .AddEntryPoint("a")
+                .GetFindings("SPOF7020")
         );
     }
 
     [Fact]
-    public void One_finding_tells_of_all_that_a_service_calls_and_of_all_entry_points()
+    public void One_finding_covers_all_callees_of_a_service_and_all_entry_points()
     {
         var finding = Assert.Single(
             CallSystems
-                .Services("shop", "admin", "orders", "stock", "database")
-                .Calls("shop", "orders", retries: 3)
-                .Calls("admin", "orders", retries: 2)
-                .Calls("orders", "database", retries: 3)
-                .Calls("orders", "stock", retries: 2)
-                .Entry("shop")
-                .Entry("admin")
-                .Found("SPOF7020")
+                .CreateServices("shop", "admin", "orders", "stock", "database")
+                .AddCall("shop", "orders", retries: 3)
+                .AddCall("admin", "orders", retries: 2)
+                .AddCall("orders", "database", retries: 3)
+                .AddCall("orders", "stock", retries: 2)
+                .AddEntryPoint("shop")
+                .AddEntryPoint("admin")
+                .GetFindings("SPOF7020")
         );
         Assert.Contains("one request to 'shop' can cause 16 calls", finding.Message, StringComparison.Ordinal);
         Assert.Contains("The same applies to 1 more dependency of 'orders'.", finding.Fix, StringComparison.Ordinal);
@@ -89,30 +89,30 @@ public sealed class CallFindingTests
     }
 
     [Fact]
-    public void A_longer_chain_is_told_once_at_its_end()
+    public void A_longer_retry_chain_is_reported_once_at_its_end()
     {
         var finding = Assert.Single(
             CallSystems
-                .Services("a", "b", "c", "d")
-                .Calls("a", "b", retries: 3)
-                .Calls("b", "c", retries: 3)
-                .Calls("c", "d", retries: 3)
-                .Entry("a")
-                .Found("SPOF7020")
+                .CreateServices("a", "b", "c", "d")
+                .AddCall("a", "b", retries: 3)
+                .AddCall("b", "c", retries: 3)
+                .AddCall("c", "d", retries: 3)
+                .AddEntryPoint("a")
+                .GetFindings("SPOF7020")
         );
         Assert.Equal(("c", "64"), (finding.NodeId, finding.Properties["factor"]));
     }
 
     [Fact]
-    public void A_caller_that_gives_up_before_what_it_calls_is_a_warning()
+    public void A_caller_that_times_out_before_its_callee_is_a_warning()
     {
         var finding = Assert.Single(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders", seconds: 5)
-                .Calls("orders", "database", retries: 2, seconds: 4)
-                .Entry("shop")
-                .Found("SPOF7021")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders", seconds: 5)
+                .AddCall("orders", "database", retries: 2, seconds: 4)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7021")
         );
         Assert.Equal((FindingLevel.Warning, "orders"), (finding.Level, finding.NodeId));
         Assert.Equal(
@@ -123,41 +123,41 @@ public sealed class CallFindingTests
     }
 
     [Fact]
-    public void Waiting_that_gets_shorter_from_the_outside_to_the_inside_is_right()
+    public void Timeouts_that_decrease_downstream_are_not_reported()
     {
         Assert.Empty(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders", retries: 1, seconds: 12, total: 20)
-                .Calls("orders", "database", retries: 2, seconds: 4)
-                .Entry("shop")
-                .Found("SPOF7021")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders", retries: 1, seconds: 12, total: 20)
+                .AddCall("orders", "database", retries: 2, seconds: 4)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7021")
         );
     }
 
     [Fact]
-    public void A_time_that_is_not_known_is_no_finding()
+    public void An_unknown_timeout_is_not_reported()
     {
         Assert.Empty(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders", seconds: 5)
-                .Calls("orders", "database", retries: null, seconds: null)
-                .Entry("shop")
-                .Found("SPOF7021")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders", seconds: 5)
+                .AddCall("orders", "database", retries: null, seconds: null)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7021")
         );
         Assert.Empty(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders")
-                .Calls("orders", "database", seconds: 60)
-                .Entry("shop")
-                .Found("SPOF7021")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders")
+                .AddCall("orders", "database", seconds: 60)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7021")
         );
     }
 
     [Fact]
-    public void A_default_that_takes_part_makes_it_a_note_and_two_of_them_make_it_none()
+    public void A_timeout_mismatch_is_a_note_with_one_default_and_is_not_reported_with_two()
     {
         var (stated, standard) = (
             new Resilience { TimeoutSeconds = 5, TotalSeconds = 5 },
@@ -170,91 +170,93 @@ public sealed class CallFindingTests
         );
         var finding = Assert.Single(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders", stated)
-                .Calls("orders", "database", standard)
-                .Entry("shop")
-                .Found("SPOF7021")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders", stated)
+                .AddCall("orders", "database", standard)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7021")
         );
         Assert.Equal(FindingLevel.Note, finding.Level);
         Assert.Contains("Npgsql Command Timeout has its default value.", finding.Fix, StringComparison.Ordinal);
 
         var both = CallSystems
-            .Services("shop", "orders", "database")
-            .Calls("shop", "orders", stated with { DefaultLimit = "x" })
-            .Calls("orders", "database", standard)
-            .Entry("shop");
-        Assert.Empty(both.Found("SPOF7021"));
-        Assert.Equal([new LateAnswer("orders", "shop", 5, "database", 30)], both.Request().Late);
+            .CreateServices("shop", "orders", "database")
+            .AddCall("shop", "orders", stated with { DefaultLimit = "x" })
+            .AddCall("orders", "database", standard)
+            .AddEntryPoint("shop");
+        Assert.Empty(both.GetFindings("SPOF7021"));
+        Assert.Equal([new TimeoutInversion("orders", "shop", 5, "database", 30)], both.AnalyzeRequest().Late);
     }
 
     [Fact]
-    public void A_caller_with_a_patient_client_beside_a_hasty_one_may_use_the_patient_one()
+    public void A_caller_with_a_short_and_a_long_timeout_may_use_the_long_one()
     {
         Assert.Empty(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls("shop", "orders", seconds: 2)
-                .Calls("shop", "orders", seconds: 30)
-                .Calls("orders", "database", seconds: 10)
-                .Entry("shop")
-                .Found("SPOF7021")
+                .CreateServices("shop", "orders", "database")
+                .AddCall("shop", "orders", seconds: 2)
+                .AddCall("shop", "orders", seconds: 30)
+                .AddCall("orders", "database", seconds: 10)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7021")
         );
     }
 
     [Fact]
-    public void A_call_without_a_limit_behind_an_entry_point_without_one_is_a_warning()
+    public void A_call_without_a_timeout_behind_an_entry_point_without_one_is_a_warning()
     {
         var endless = new Resilience { IsUnlimited = true };
         var finding = Assert.Single(
             CallSystems
-                .Services("shop", "orders", "ledger")
-                .Calls("shop", "orders", endless)
-                .Calls("orders", "ledger", seconds: 5)
-                .Entry("shop")
-                .Found("SPOF7022")
+                .CreateServices("shop", "orders", "ledger")
+                .AddCall("shop", "orders", endless)
+                .AddCall("orders", "ledger", seconds: 5)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7022")
         );
         Assert.Equal((FindingLevel.Warning, "shop"), (finding.Level, finding.NodeId));
 
-        // A limit before it bounds it, and so does one that may be there.
+        // An upstream timeout bounds the call, even if that timeout is only possible.
         Assert.Empty(
             CallSystems
-                .Services("edge", "shop", "orders")
-                .Calls("edge", "shop", seconds: 60)
-                .Calls("shop", "orders", endless)
-                .Entry("edge")
-                .Found("SPOF7022")
+                .CreateServices("edge", "shop", "orders")
+                .AddCall("edge", "shop", seconds: 60)
+                .AddCall("shop", "orders", endless)
+                .AddEntryPoint("edge")
+                .GetFindings("SPOF7022")
         );
         Assert.Empty(
             CallSystems
-                .Services("edge", "shop", "orders")
-                .Calls("edge", "shop")
-                .Calls("shop", "orders", endless)
-                .Entry("edge")
-                .Found("SPOF7022")
+                .CreateServices("edge", "shop", "orders")
+                .AddCall("edge", "shop")
+                .AddCall("shop", "orders", endless)
+                .AddEntryPoint("edge")
+                .GetFindings("SPOF7022")
         );
     }
 
     [Fact]
-    public void What_only_starts_a_service_is_no_call_of_a_request()
+    public void A_startup_dependency_is_not_a_call_of_a_request()
     {
         var startup = new Dependency
         {
             From = "shop",
             Targets = ["vault"],
-            Strength = Strength.Hard,
-            Phase = Phase.Startup,
+            Strength = DependencyStrength.Hard,
+            Phase = UsagePhases.Startup,
             Client = new Resilience { IsUnlimited = true },
         };
-        Assert.Empty(CallSystems.Services("shop", "vault").Depends(startup).Entry("shop").Found("SPOF7022"));
+        Assert.Empty(
+            CallSystems.CreateServices("shop", "vault").AddDependencyRecord(startup).AddEntryPoint("shop").GetFindings("SPOF7022")
+        );
     }
 
     [Fact]
-    public void Retries_under_a_budget_multiply_nothing() =>
+    public void Retries_with_a_retry_budget_do_not_multiply() =>
         Assert.Empty(
             CallSystems
-                .Services("shop", "orders", "database")
-                .Calls(
+                .CreateServices("shop", "orders", "database")
+                .AddCall(
                     "shop",
                     "orders",
                     new Resilience
@@ -264,8 +266,8 @@ public sealed class CallFindingTests
                         RetryRatio = 0.1,
                     }
                 )
-                .Calls("orders", "database", retries: 3)
-                .Entry("shop")
-                .Found("SPOF7020")
+                .AddCall("orders", "database", retries: 3)
+                .AddEntryPoint("shop")
+                .GetFindings("SPOF7020")
         );
 }

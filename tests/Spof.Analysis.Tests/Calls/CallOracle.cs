@@ -4,16 +4,16 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.Calls;
 
-/// <summary>Answers by the definition: every path is listed, and of each the attempts are multiplied one by one.</summary>
+/// <summary>Computes reference results by enumerating every call path and multiplying its attempts.</summary>
 internal sealed class CallOracle
 {
     private readonly ComponentCall[] _hops;
     private readonly Dictionary<int, int> _distance;
     private readonly Dictionary<int, HashSet<int>> _reached = [];
 
-    public CallOracle(CallGraph graph, int entry)
+    public CallOracle(ComponentCallGraph graph, int entry)
     {
-        _hops = [.. Enumerable.Range(0, graph.Index.Components.Length).SelectMany(graph.From)];
+        _hops = [.. Enumerable.Range(0, graph.Index.Components.Length).SelectMany(graph.GetOutgoingCalls)];
         _distance = new() { [entry] = 0 };
         for (var step = 0; step < graph.Index.Components.Length; step++)
         {
@@ -27,29 +27,35 @@ internal sealed class CallOracle
             }
         }
 
-        Paths = [.. PathsFrom(entry, [])];
+        Paths = [.. EnumeratePaths(entry, [])];
     }
 
-    /// <summary>All paths from the entry point, the empty one too.</summary>
+    /// <summary>All paths from the entry point, including the empty path.</summary>
     public IReadOnlyList<ComponentCall[]> Paths { get; }
 
-    /// <summary>Calls of a component that fails: a call is repeated when what it calls fails, that is when each later hop fails its caller.</summary>
-    public static double Calls(ComponentCall[] path) =>
-        path.Select((hop, i) => path.Skip(i + 1).All(later => later.Fails) ? (double)hop.Attempts : 1)
+    /// <summary>
+    /// Counts the calls that a failing component receives over a path. A hop is retried only if every later hop propagates the
+    /// failure.
+    /// </summary>
+    public static double CountCalls(ComponentCall[] path) =>
+        path.Select((hop, i) => path.Skip(i + 1).All(later => later.IsFailurePropagated) ? (double)hop.Attempts : 1)
             .Aggregate(1d, (product, attempts) => product * attempts);
 
-    /// <summary>Largest product over a part of the path that ends in the component, starts with a repeated call and is wholly repeated.</summary>
-    public static double Factor(ComponentCall[] path, int leastRepeated, bool isSustained)
+    /// <summary>
+    /// Returns the largest product of attempts over a path suffix that starts with a retried call and propagates failures up to
+    /// it.
+    /// </summary>
+    public static double ComputeRetryFactor(ComponentCall[] path, int leastRepeated, bool isSustained)
     {
         var best = 1d;
         for (var start = 0; start < path.Length; start++)
         {
             var part = path[start..];
             if (
-                part[0].Repeats
-                && part.Skip(1).All(h => h.Fails)
-                && part.Count(h => h.Repeats) >= leastRepeated
-                && !(isSustained && part.Any(h => h.MayEnd))
+                part[0].HasRetries
+                && part.Skip(1).All(h => h.IsFailurePropagated)
+                && part.Count(h => h.HasRetries) >= leastRepeated
+                && !(isSustained && part.Any(h => h.CanHaveCircuitBreaker))
             )
             {
                 best = Math.Max(best, part.Aggregate(1d, (product, hop) => product * hop.Attempts));
@@ -59,21 +65,21 @@ internal sealed class CallOracle
         return best;
     }
 
-    private IEnumerable<ComponentCall[]> PathsFrom(int component, ComponentCall[] path)
+    private IEnumerable<ComponentCall[]> EnumeratePaths(int component, ComponentCall[] path)
     {
         yield return path;
-        foreach (var hop in _hops.Where(h => h.From == component && (!IsInCircle(h) || _distance[h.To] > _distance[h.From])))
+        foreach (var hop in _hops.Where(h => h.From == component && (!IsInCycle(h) || _distance[h.To] > _distance[h.From])))
         {
-            foreach (var longer in PathsFrom(hop.To, [.. path, hop]))
+            foreach (var longer in EnumeratePaths(hop.To, [.. path, hop]))
             {
                 yield return longer;
             }
         }
     }
 
-    private bool IsInCircle(ComponentCall hop) => Reached(hop.To).Contains(hop.From);
+    private bool IsInCycle(ComponentCall hop) => GetReachable(hop.To).Contains(hop.From);
 
-    private HashSet<int> Reached(int component)
+    private HashSet<int> GetReachable(int component)
     {
         if (!_reached.TryGetValue(component, out var reached))
         {
@@ -90,60 +96,69 @@ public sealed class CallOracleTests
     private const int Systems = 3000;
 
     [Fact]
-    public void Counts_and_worst_paths_equal_those_of_listing_all_paths_on_random_systems()
+    public void Call_counts_and_worst_paths_match_path_enumeration_on_random_systems()
     {
         var (circles, multiplied, ended) = (0, 0, 0);
         for (var seed = 0; seed < Systems; seed++)
         {
-            var target = Create(new Random(seed));
-            var graph = new CallGraph(new TargetIndex(target));
+            var target = CreateRandomTarget(new Random(seed));
+            var graph = new ComponentCallGraph(new TargetIndex(target));
             var paths = new RequestPaths(graph, graph.Index.IndexOf("c0"));
             var (counts, worst, sustained) = (
-                new CallCounts(paths),
-                new WorstPaths(paths),
-                new WorstPaths(paths, isSustained: true)
+                new RetryCallCounts(paths),
+                new WorstRetryPaths(paths),
+                new WorstRetryPaths(paths, isSustained: true)
             );
-            var oracle = new CallOracle(graph, paths.Entry);
-            var ways = oracle.Paths.ToLookup(p => p.Length == 0 ? paths.Entry : p[^1].To);
+            var oracle = new CallOracle(graph, paths.EntryComponent);
+            var ways = oracle.Paths.ToLookup(p => p.Length == 0 ? paths.EntryComponent : p[^1].To);
             Assert.Equal(ways.Select(w => w.Key).Order(), paths.Components.Order());
             foreach (var way in ways)
             {
                 var where = $"seed {seed}, component {way.Key}";
-                Assert.True(way.Sum(CallOracle.Calls) == counts[way.Key], where);
-                Assert.True(way.Max(p => CallOracle.Factor(p, 1, false)) == worst.Factor(way.Key), where);
-                Assert.True(way.Max(p => CallOracle.Factor(p, 2, false)) == worst.Multiplied(way.Key), where);
-                Assert.True(way.Max(p => CallOracle.Factor(p, 2, true)) == sustained.Multiplied(way.Key), where);
-
-                // The path that is shown gives what is said of it.
-                var shown = worst.PathTo(way.Key);
-                Assert.True(shown.Aggregate(1d, (product, hop) => product * hop.Attempts) == worst.Factor(way.Key), where);
+                Assert.True(way.Sum(CallOracle.CountCalls) == counts[way.Key], where);
+                Assert.True(way.Max(p => CallOracle.ComputeRetryFactor(p, 1, false)) == worst.GetMaxFactor(way.Key), where);
                 Assert.True(
-                    shown.Select(h => h.Hop.From).Append(way.Key).SequenceEqual(shown.Select(h => h.Hop.To).Prepend(paths.Entry)),
+                    way.Max(p => CallOracle.ComputeRetryFactor(p, 2, false)) == worst.GetMultiLayerFactor(way.Key),
                     where
                 );
-                multiplied += worst.Multiplied(way.Key) > 1 ? 1 : 0;
-                ended += sustained.Multiplied(way.Key) < worst.Multiplied(way.Key) ? 1 : 0;
+                Assert.True(
+                    way.Max(p => CallOracle.ComputeRetryFactor(p, 2, true)) == sustained.GetMultiLayerFactor(way.Key),
+                    where
+                );
+
+                // The reported path must produce the reported factor.
+                var shown = worst.GetMaxFactorPath(way.Key);
+                Assert.True(shown.Aggregate(1d, (product, hop) => product * hop.Attempts) == worst.GetMaxFactor(way.Key), where);
+                Assert.True(
+                    shown
+                        .Select(h => h.Hop.From)
+                        .Append(way.Key)
+                        .SequenceEqual(shown.Select(h => h.Hop.To).Prepend(paths.EntryComponent)),
+                    where
+                );
+                multiplied += worst.GetMultiLayerFactor(way.Key) > 1 ? 1 : 0;
+                ended += sustained.GetMultiLayerFactor(way.Key) < worst.GetMultiLayerFactor(way.Key) ? 1 : 0;
             }
 
-            circles += graph.Groups.Where(g => g >= 0).GroupBy(g => g).Any(g => g.Count() > 1) ? 1 : 0;
+            circles += graph.StronglyConnectedGroups.Where(g => g >= 0).GroupBy(g => g).Any(g => g.Count() > 1) ? 1 : 0;
         }
 
-        // The systems must really exercise the question.
+        // Verify that the random systems cover the interesting cases.
         Assert.True(
             circles > 300 && multiplied > 1000 && ended > 300,
             $"{circles} with circles, {multiplied} multiplied, {ended} ended by breakers"
         );
     }
 
-    private static DeploymentTarget Create(Random random)
+    private static DeploymentTarget CreateRandomTarget(Random random)
     {
         var count = random.Next(2, 7);
-        var system = CallSystems.Services([.. Enumerable.Range(0, count).Select(i => "c" + i)]);
+        var system = CallSystems.CreateServices([.. Enumerable.Range(0, count).Select(i => "c" + i)]);
         for (var i = 1; i < count + random.Next(2 * count); i++)
         {
-            // A request reaches every component; further calls go anywhere, back too.
+            // A request reaches every component. Additional calls have random targets and can form cycles.
             var (from, to) = i < count ? (random.Next(i), i) : (random.Next(count), random.Next(count));
-            system.Depends(
+            system.AddDependencyRecord(
                 new Dependency
                 {
                     From = "c" + from,
@@ -154,7 +169,7 @@ public sealed class CallOracleTests
                             .Distinct()
                             .Where(t => t != "c" + from),
                     ],
-                    Strength = random.Next(4) == 0 ? Strength.Soft : Strength.Hard,
+                    Strength = random.Next(4) == 0 ? DependencyStrength.Soft : DependencyStrength.Hard,
                     Client =
                         random.Next(5) == 0
                             ? null
@@ -173,6 +188,6 @@ public sealed class CallOracleTests
             );
         }
 
-        return system.Entry("c0").Build().Targets[0];
+        return system.AddEntryPoint("c0").Build().Targets[0];
     }
 }

@@ -2,18 +2,18 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.Calls;
 
-/// <summary>Calls with what surrounds them, in few words.</summary>
+/// <summary>Helpers that build systems with retries, timeouts and circuit breakers.</summary>
 internal static class CallSystems
 {
     /// <param name="system">The system.</param>
     /// <param name="from">The caller.</param>
-    /// <param name="to">What is called.</param>
-    /// <param name="retries">0 for none, null where it is not known.</param>
-    /// <param name="seconds">Time for one attempt; null where it is not known.</param>
-    /// <param name="total">Time for all attempts; <paramref name="seconds"/> for each of them where it is left out.</param>
-    /// <param name="hasBreaker">Null where it is not known.</param>
-    /// <param name="strength">What happens to the caller.</param>
-    public static SystemBuilder Calls(
+    /// <param name="to">The callee.</param>
+    /// <param name="retries">The number of retries, or null if unknown.</param>
+    /// <param name="seconds">The timeout of one attempt, or null if unknown.</param>
+    /// <param name="total">The timeout of all attempts. The default is <paramref name="seconds"/> for each attempt.</param>
+    /// <param name="hasBreaker">Whether the client has a circuit breaker, or null if unknown.</param>
+    /// <param name="strength">The strength of the dependency.</param>
+    public static SystemBuilder AddCall(
         this SystemBuilder system,
         string from,
         string to,
@@ -21,9 +21,9 @@ internal static class CallSystems
         double? seconds = null,
         double? total = null,
         bool? hasBreaker = false,
-        Strength strength = Strength.Hard
+        DependencyStrength strength = DependencyStrength.Hard
     ) =>
-        system.Calls(
+        system.AddCall(
             from,
             to,
             new Resilience
@@ -38,14 +38,14 @@ internal static class CallSystems
             strength
         );
 
-    public static SystemBuilder Calls(
+    public static SystemBuilder AddCall(
         this SystemBuilder system,
         string from,
         string to,
         Resilience client,
-        Strength strength = Strength.Hard
+        DependencyStrength strength = DependencyStrength.Hard
     ) =>
-        system.Depends(
+        system.AddDependencyRecord(
             new Dependency
             {
                 From = from,
@@ -65,12 +65,12 @@ internal static class CallSystems
             }
         );
 
-    public static SystemBuilder Services(params string[] names) =>
-        names.Aggregate(new SystemBuilder(), (system, name) => system.Component(name, 3));
+    public static SystemBuilder CreateServices(params string[] names) =>
+        names.Aggregate(new SystemBuilder(), (system, name) => system.AddComponent(name, 3));
 
-    public static RequestAssessment Request(this SystemBuilder system, string? entry = null) =>
-        system.Analyse().Targets[0].Requests.Single(r => entry is null || r.EntryPointId == "entry:" + entry);
+    public static RequestAssessment AnalyzeRequest(this SystemBuilder system, string? entry = null) =>
+        system.Analyze().Targets[0].Requests.Single(r => entry is null || r.EntryPointId == "entry:" + entry);
 
-    public static Finding[] Found(this SystemBuilder system, string rule) =>
-        [.. system.Analyse().Findings.Where(f => f.RuleId == rule)];
+    public static Finding[] GetFindings(this SystemBuilder system, string rule) =>
+        [.. system.Analyze().Findings.Where(f => f.RuleId == rule)];
 }

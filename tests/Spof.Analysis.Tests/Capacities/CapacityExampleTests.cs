@@ -8,33 +8,33 @@ namespace Spof.Analysis.Tests.Capacities;
 public sealed class CapacityExampleTests
 {
     [Fact]
-    public void The_page_shows_what_the_analysis_answers()
+    public void The_documented_example_matches_the_analysis()
     {
-        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.RepositoryRoot(), "docs", "analysis.md"))
+        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.FindRepositoryRoot(), "docs", "analysis.md"))
             .ReplaceLineEndings("\n");
-        Assert.Contains("```text\n" + Answers() + "```\n", page);
+        Assert.Contains("```text\n" + FormatResults() + "```\n", page);
     }
 
-    private static string Answers()
+    private static string FormatResults()
     {
-        var assessment = Shop().Analyse();
+        var assessment = CreateShop().Analyze();
         var capacity = assessment.Targets[0].Capacity!;
         var text = new StringBuilder();
         foreach (var group in capacity.Groups.Where(g => g.Instances > 1))
         {
             var losses = string.Join(
                 ", ",
-                group.Losses.Select(l => $"{Percent(l.Utilisation)} without one {l.Class.ToString().ToLowerInvariant()}")
+                group.Losses.Select(l => $"{FormatPercent(l.Utilisation)} without one {l.Class.ToString().ToLowerInvariant()}")
             );
             text.Append(
-                $"{group.ComponentId, -7} {Percent(group.Utilisation)}, {losses}: {group.Verdict!.ToString()!.ToLowerInvariant()}, margin {Percent(group.Margin)}\n"
+                $"{group.ComponentId, -7} {FormatPercent(group.Utilisation)}, {losses}: {group.Verdict!.ToString()!.ToLowerInvariant()}, margin {FormatPercent(group.Margin)}\n"
             );
         }
 
         foreach (var cascade in capacity.Cascades.Where(c => c.Loss.NodeId == "pay-a"))
         {
             text.Append(
-                $"losing {cascade.Loss.NodeId} overloads {string.Join(", then ", cascade.Steps.Select(s => $"{s.ComponentId} ({Percent(s.Utilisation)})"))}\n"
+                $"losing {cascade.Loss.NodeId} overloads {string.Join(", then ", cascade.Steps.Select(s => $"{s.ComponentId} ({FormatPercent(s.Utilisation)})"))}\n"
             );
         }
 
@@ -46,18 +46,18 @@ public sealed class CapacityExampleTests
         return text.ToString();
     }
 
-    private static string Percent(decimal? share) => $"{share * 100:0} %";
+    private static string FormatPercent(decimal? share) => $"{share * 100:0} %";
 
-    private static SystemBuilder Shop() =>
+    private static SystemBuilder CreateShop() =>
         new SystemBuilder()
-            .Loaded("shop", 3, 210, 100, In(DomainKind.Zone, ("a", 1), ("b", 1), ("c", 1)))
-            .Loaded("orders", 2, 120, 100)
-            .Component(SurvivorTests.Autoscaled("search", 3, 0.6m, 1, null))
-            .Loaded("pay-a", 1, 40, 100)
-            .Loaded("pay-b", 1, 90, 100)
-            .Loaded("pay-c", 1, 90, 200)
-            .Needs("shop", "orders")
-            .Needs("shop", "search")
-            .NeedsOf(1, "orders", "pay-a", "pay-b", "pay-c")
-            .Entry("shop", 0);
+            .AddComponentWithLoad("shop", 3, 210, 100, CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1), ("c", 1)))
+            .AddComponentWithLoad("orders", 2, 120, 100)
+            .AddComponent(SurvivorTests.CreateAutoscaledComponent("search", 3, 0.6m, 1, null))
+            .AddComponentWithLoad("pay-a", 1, 40, 100)
+            .AddComponentWithLoad("pay-b", 1, 90, 100)
+            .AddComponentWithLoad("pay-c", 1, 90, 200)
+            .AddDependency("shop", "orders")
+            .AddDependency("shop", "search")
+            .AddAlternatives(1, "orders", "pay-a", "pay-b", "pay-c")
+            .AddEntryPoint("shop", 0);
 }

@@ -7,13 +7,13 @@ public sealed class CapacityOracleTests
     private const int Systems = 4000;
 
     [Fact]
-    public void A_loss_stops_what_a_simulation_of_every_instance_stops()
+    public void The_impact_of_a_failure_matches_a_simulation_of_every_instance()
     {
         var (overloads, chains) = (0, 0);
         for (var seed = 0; seed < Systems; seed++)
         {
-            var target = LoadedSystems.Create(seed);
-            var capacity = Analyse(target).Capacity;
+            var target = RandomSystemsUnderLoad.Create(seed);
+            var capacity = Analyze(target).Capacity;
             foreach (var component in target.Components)
             {
                 var lost = new Dictionary<string, int> { [component.Id] = 1 };
@@ -31,19 +31,19 @@ public sealed class CapacityOracleTests
     }
 
     [Fact]
-    public void Several_losses_at_once_stop_what_the_simulation_stops()
+    public void The_impact_of_simultaneous_failures_matches_the_simulation()
     {
         for (var seed = 0; seed < Systems; seed++)
         {
-            var target = LoadedSystems.Create(seed);
+            var target = RandomSystemsUnderLoad.Create(seed);
             var random = new Random(seed);
             string[] gone = [.. target.Components.Where(_ => random.Next(4) == 0).Select(c => c.Id).DefaultIfEmpty("c0")];
 
             var expected = new LoadSimulation(target, random).Run(gone.ToDictionary(id => id, _ => int.MaxValue));
             AssertSame(
                 expected,
-                WhatIf
-                    .Lose(
+                FailureSimulator
+                    .SimulateFailure(
                         new SystemModel
                         {
                             Name = "s",
@@ -53,30 +53,32 @@ public sealed class CapacityOracleTests
                         "k8s",
                         gone
                     )
-                    .Stops,
+                    .DownEntryPointIds,
                 $"seed {seed}"
             );
         }
     }
 
     [Fact]
-    public void More_capacity_never_makes_it_worse()
+    public void More_capacity_never_adds_an_outage()
     {
         for (var seed = 0; seed < Systems / 4; seed++)
         {
-            var target = LoadedSystems.Create(seed);
-            var roomier = With(target, (c, i) => i % 2 == 0 ? c : c with { Assured = c.Assured * 1.5m, Most = c.Most * 1.5m });
-            AssertNoMore(target, roomier, seed);
+            var target = RandomSystemsUnderLoad.Create(seed);
+            var roomier = WithCapacities(target, (c, i) =>
+                i % 2 == 0 ? c : c with { Assured = c.Assured * 1.5m, Most = c.Most * 1.5m }
+            );
+            AssertNoNewOutages(target, roomier, seed);
         }
     }
 
     [Fact]
-    public void Less_load_never_makes_it_worse()
+    public void Less_load_never_adds_an_outage()
     {
         for (var seed = 0; seed < Systems / 4; seed++)
         {
-            var target = LoadedSystems.Create(seed);
-            var stops = new[] { 1m, 0.9m, 0.5m, 0m }.Select(factor => Stops(target, factor)).ToArray();
+            var target = RandomSystemsUnderLoad.Create(seed);
+            var stops = new[] { 1m, 0.9m, 0.5m, 0m }.Select(factor => GetOutages(target, factor)).ToArray();
             for (var i = 1; i < stops.Length; i++)
             {
                 Assert.True(stops[i].IsSubsetOf(stops[i - 1]), $"seed {seed}");
@@ -86,13 +88,13 @@ public sealed class CapacityOracleTests
         }
     }
 
-    private static void AssertNoMore(DeploymentTarget before, DeploymentTarget after, int seed) =>
-        Assert.True(Stops(after, 1).IsSubsetOf(Stops(before, 1)), $"seed {seed}");
+    private static void AssertNoNewOutages(DeploymentTarget before, DeploymentTarget after, int seed) =>
+        Assert.True(GetOutages(after, 1).IsSubsetOf(GetOutages(before, 1)), $"seed {seed}");
 
-    private static HashSet<(string, string)> Stops(DeploymentTarget target, decimal factor) =>
-        [.. (Analyse(target, factor).Capacity?.Cascades ?? []).SelectMany(c => c.StopsByLoad.Select(s => (c.Loss.NodeId, s)))];
+    private static HashSet<(string, string)> GetOutages(DeploymentTarget target, decimal factor) =>
+        [.. (Analyze(target, factor).Capacity?.Cascades ?? []).SelectMany(c => c.StopsByLoad.Select(s => (c.Loss.NodeId, s)))];
 
-    private static DeploymentTarget With(DeploymentTarget target, Func<Capacity, int, Capacity> change) =>
+    private static DeploymentTarget WithCapacities(DeploymentTarget target, Func<Capacity, int, Capacity> change) =>
         target with
         {
             Components =
@@ -101,9 +103,9 @@ public sealed class CapacityOracleTests
             ],
         };
 
-    private static TargetAssessment Analyse(DeploymentTarget target, decimal loadFactor = 1) =>
+    private static TargetAssessment Analyze(DeploymentTarget target, decimal loadFactor = 1) =>
         SystemAnalyzer
-            .Analyse(
+            .Analyze(
                 new SystemModel
                 {
                     Name = "s",
@@ -113,8 +115,8 @@ public sealed class CapacityOracleTests
                 new AnalysisOptions
                 {
                     LoadFactor = loadFactor,
-                    Availability = false,
-                    Advice = false,
+                    ShouldEstimateAvailability = false,
+                    ShouldRecommendFixes = false,
                 },
                 CancellationToken.None
             )

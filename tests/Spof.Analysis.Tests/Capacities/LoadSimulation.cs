@@ -3,8 +3,8 @@ using Spof.Model;
 namespace Spof.Analysis.Tests.Capacities;
 
 /// <summary>
-/// Plays a loss through, instance by instance: each one that gets more than it can take ends, one at a time and in any order, until
-/// nothing changes. Loads are whole numbers and shares of them fractions, so that nothing is rounded.
+/// Simulates a failure instance by instance. Overloaded instances fail one at a time, in random order, until nothing changes.
+/// Loads are integers and shares are fractions, so nothing is rounded.
 /// </summary>
 internal sealed class LoadSimulation(DeploymentTarget target, Random order)
 {
@@ -12,9 +12,9 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
     private readonly Dictionary<string, int> _up = [];
     private readonly HashSet<string> _down = [];
 
-    /// <param name="lost">Instances that are lost, by component.</param>
-    /// <param name="withLoad">False to ask what the loss does when everybody can take any load.</param>
-    /// <returns>Ids of the components that are down in the end.</returns>
+    /// <param name="lost">The number of failed instances, by component.</param>
+    /// <param name="withLoad">False to simulate the failure with unlimited capacity.</param>
+    /// <returns>The IDs of the components that are down at the end.</returns>
     public string[] Run(IReadOnlyDictionary<string, int> lost, bool withLoad = true)
     {
         foreach (var component in target.Components)
@@ -22,12 +22,12 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
             _up[component.Id] = Math.Max(0, component.Instances.Min!.Value - lost.GetValueOrDefault(component.Id));
         }
 
-        while (target.Components.OrderBy(_ => order.Next()).Any(c => Falls(c, withLoad))) { }
+        while (target.Components.OrderBy(_ => order.Next()).Any(c => ShouldFail(c, withLoad))) { }
 
         return [.. _down.Order(StringComparer.Ordinal)];
     }
 
-    private bool Falls(Component component, bool withLoad)
+    private bool ShouldFail(Component component, bool withLoad)
     {
         if (_down.Contains(component.Id))
         {
@@ -37,7 +37,9 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
         if (
             _up[component.Id] < component.Required.Min
             || target.Dependencies.Any(d =>
-                d.From == component.Id && d.Strength == Strength.Hard && d.Targets.Count(t => !_down.Contains(t)) < d.Needed
+                d.From == component.Id
+                && d.Strength == DependencyStrength.Hard
+                && d.Targets.Count(t => !_down.Contains(t)) < d.Needed
             )
         )
         {
@@ -46,7 +48,7 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
 
         if (withLoad && component.Capacity is { } capacity)
         {
-            var (load, parts) = LoadOn(component);
+            var (load, parts) = GetLoad(component);
             if (load > parts * _up[component.Id] * capacity.Most!.Value * capacity.MaxUtilisation)
             {
                 _up[component.Id]--;
@@ -57,8 +59,10 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
         return false;
     }
 
-    /// <summary>The load in parts, of which so many make one unit: 12 divides by every number of alternatives that there are.</summary>
-    private (decimal Load, int Parts) LoadOn(Component component)
+    /// <summary>
+    /// Returns the load as a fraction with its denominator. 12 is divisible by every number of alternatives that occurs.
+    /// </summary>
+    private (decimal Load, int Parts) GetLoad(Component component)
     {
         const int Parts = 12;
         var load = component.Capacity!.Load * Parts;

@@ -3,165 +3,194 @@ using static Spof.Analysis.Tests.SystemBuilder;
 
 namespace Spof.Analysis.Tests.Capacities;
 
-/// <summary>N-1 with known answers.</summary>
+/// <summary>Tests the N-1 capacity analysis against known results.</summary>
 public sealed class SurvivorTests
 {
-    private static GroupLoad Group(SystemBuilder system) => Assert.Single(system.Analyse().Targets[0].Capacity!.Groups);
+    private static ComponentLoad GetGroupLoad(SystemBuilder system) =>
+        Assert.Single(system.Analyze().Targets[0].Capacity!.Groups);
 
-    private static SurvivorLoad After(SystemBuilder system, FailureClass lost) =>
-        Group(system).Losses.Single(l => l.Class == lost);
+    private static SurvivorLoad GetLoadAfterFailure(SystemBuilder system, FailureClass lost) =>
+        GetGroupLoad(system).Losses.Single(l => l.Class == lost);
 
     [Fact]
     public void Two_nodes_at_60_percent_are_two_single_points_of_failure()
     {
-        var system = new SystemBuilder().Loaded("web", 2, load: 120, max: 100).Entry("web");
+        var system = new SystemBuilder().AddComponentWithLoad("web", 2, load: 120, max: 100).AddEntryPoint("web");
 
-        var group = Group(system);
-        Assert.Equal((0.6m, 2, LoadVerdict.Overloaded), (group.Utilisation, group.Needed, group.Verdict));
+        var group = GetGroupLoad(system);
+        Assert.Equal((0.6m, 2, LoadOutcome.Overloaded), (group.Utilisation, group.Needed, group.Verdict));
         Assert.Equal((1.2m, -0.1667m), (group.Losses[0].Utilisation, group.Losses[0].Margin));
-        Assert.Equal(["web"], system.Cuts());
+        Assert.Equal(["web"], system.GetCutSets());
     }
 
     [Fact]
-    public void Two_nodes_at_50_percent_are_a_pair() =>
-        Assert.Equal(["web x2"], new SystemBuilder().Loaded("web", 2, load: 100, max: 100).Entry("web").Cuts());
+    public void Two_nodes_at_50_percent_are_a_double_failure() =>
+        Assert.Equal(
+            ["web x2"],
+            new SystemBuilder().AddComponentWithLoad("web", 2, load: 100, max: 100).AddEntryPoint("web").GetCutSets()
+        );
 
-    /// <summary>n zones that survive the loss of one need n ÷ (n − 1) times the capacity.</summary>
+    /// <summary>To survive the failure of one zone, n zones need n ÷ (n − 1) times the capacity.</summary>
     [Theory]
     [InlineData(2, 50)]
     [InlineData(3, 66)]
     [InlineData(4, 75)]
-    public void Zones_survive_the_loss_of_one_up_to_a_utilisation_of_n_minus_1_by_n(int zones, int percent)
+    public void N_zones_survive_one_failure_up_to_a_utilization_of_n_minus_1_over_n(int zones, int percent)
     {
-        Placement[] spread = [In(DomainKind.Zone, [.. Enumerable.Range(0, zones).Select(z => ($"z{z}", 2))])];
+        Placement[] spread = [CreatePlacement(FailureDomainKind.Zone, [.. Enumerable.Range(0, zones).Select(z => ($"z{z}", 2))])];
         SystemBuilder At(int utilisation) =>
-            new SystemBuilder().Loaded("web", 2 * zones, 2 * zones * utilisation, 100, spread).Entry("web");
+            new SystemBuilder().AddComponentWithLoad("web", 2 * zones, 2 * zones * utilisation, 100, spread).AddEntryPoint("web");
 
-        Assert.Equal(LoadVerdict.Carried, After(At(percent), FailureClass.Zone).Verdict);
-        Assert.Equal(LoadVerdict.Overloaded, After(At(percent + 1), FailureClass.Zone).Verdict);
-        Assert.DoesNotContain("domain:zone/z0", At(percent).Cuts());
-        Assert.Contains("domain:zone/z0", At(percent + 1).Cuts());
+        Assert.Equal(LoadOutcome.Carried, GetLoadAfterFailure(At(percent), FailureClass.Zone).Verdict);
+        Assert.Equal(LoadOutcome.Overloaded, GetLoadAfterFailure(At(percent + 1), FailureClass.Zone).Verdict);
+        Assert.DoesNotContain("domain:zone/z0", At(percent).GetCutSets());
+        Assert.Contains("domain:zone/z0", At(percent + 1).GetCutSets());
     }
 
     [Fact]
-    public void Three_zones_at_70_percent_are_overfull_without_one()
+    public void Three_zones_at_70_percent_are_overloaded_if_one_fails()
     {
-        var lost = After(
-            new SystemBuilder().Loaded("web", 3, 210, 100, In(DomainKind.Zone, ("a", 1), ("b", 1), ("c", 1))).Entry("web"),
+        var lost = GetLoadAfterFailure(
+            new SystemBuilder()
+                .AddComponentWithLoad("web", 3, 210, 100, CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1), ("c", 1)))
+                .AddEntryPoint("web"),
             FailureClass.Zone
         );
 
-        Assert.Equal((1, 1.05m, LoadVerdict.Overloaded), (lost.Lost, lost.Utilisation, lost.Verdict));
+        Assert.Equal((1, 1.05m, LoadOutcome.Overloaded), (lost.Lost, lost.Utilisation, lost.Verdict));
     }
 
     [Fact]
-    public void An_instance_is_full_at_the_stated_utilisation()
+    public void An_instance_is_full_at_the_configured_utilization()
     {
-        var careful = Made("web") with
+        var careful = CreateComponent("web") with
         {
-            Instances = Count.Exactly(3),
-            Capacity = Declared(180, 100) with { MaxUtilisation = 0.8m },
+            Instances = Count.FromExact(3),
+            Capacity = CreateCapacity(180, 100) with { MaxUtilisation = 0.8m },
         };
 
         Assert.Equal(
-            (3, LoadVerdict.Overloaded),
-            (Group(new SystemBuilder().Component(careful)).Needed, Group(new SystemBuilder().Component(careful)).Verdict)
+            (3, LoadOutcome.Overloaded),
+            (
+                GetGroupLoad(new SystemBuilder().AddComponent(careful)).Needed,
+                GetGroupLoad(new SystemBuilder().AddComponent(careful)).Verdict
+            )
         );
         Assert.Equal(
-            LoadVerdict.Carried,
-            Group(new SystemBuilder().Component(careful with { Capacity = Declared(180, 100) })).Verdict
+            LoadOutcome.Carried,
+            GetGroupLoad(new SystemBuilder().AddComponent(careful with { Capacity = CreateCapacity(180, 100) })).Verdict
         );
     }
 
     [Fact]
-    public void Whether_instances_share_a_host_decides_and_may_not_be_known()
+    public void The_overload_depends_on_whether_instances_share_a_host_which_may_be_unknown()
     {
-        var apart = After(new SystemBuilder().Loaded("web", 3, 180, 100, Together(DomainKind.Host, 1, 1)), FailureClass.Host);
-        var perhaps = After(new SystemBuilder().Loaded("web", 3, 180, 100, Together(DomainKind.Host, 1, 3)), FailureClass.Host);
-        var all = After(new SystemBuilder().Loaded("web", 3, 180, 100, In(DomainKind.Host, ("h", 3))), FailureClass.Host);
+        var apart = GetLoadAfterFailure(
+            new SystemBuilder().AddComponentWithLoad("web", 3, 180, 100, CreateUnnamedPlacement(FailureDomainKind.Host, 1, 1)),
+            FailureClass.Host
+        );
+        var perhaps = GetLoadAfterFailure(
+            new SystemBuilder().AddComponentWithLoad("web", 3, 180, 100, CreateUnnamedPlacement(FailureDomainKind.Host, 1, 3)),
+            FailureClass.Host
+        );
+        var all = GetLoadAfterFailure(
+            new SystemBuilder().AddComponentWithLoad("web", 3, 180, 100, CreatePlacement(FailureDomainKind.Host, ("h", 3))),
+            FailureClass.Host
+        );
 
-        Assert.Equal((LoadVerdict.Carried, null), (apart.Verdict, apart.Reason));
-        Assert.Equal((LoadVerdict.Unknown, "no spread is declared"), (perhaps.Verdict, perhaps.Reason));
-        Assert.Equal((LoadVerdict.NoneLeft, null), (all.Verdict, all.Utilisation));
+        Assert.Equal((LoadOutcome.Carried, null), (apart.Verdict, apart.Reason));
+        Assert.Equal((LoadOutcome.Unknown, "no spread is declared"), (perhaps.Verdict, perhaps.Reason));
+        Assert.Equal((LoadOutcome.NoneLeft, null), (all.Verdict, all.Utilisation));
     }
 
     [Fact]
-    public void A_standby_takes_the_load_of_the_primary_over_whole()
+    public void A_standby_takes_the_whole_load_of_the_primary()
     {
         SystemBuilder Db(decimal load) =>
             new SystemBuilder()
-                .Component(
-                    Made("db") with
+                .AddComponent(
+                    CreateComponent("db") with
                     {
                         Kind = ComponentKind.Database,
-                        Instances = Count.Exactly(2),
+                        Instances = Count.FromExact(2),
                         Replication = ReplicationStyle.PrimaryReplica,
                         Failover = Failover.Automatic,
-                        Capacity = Declared(load, 100),
+                        Capacity = CreateCapacity(load, 100),
                     }
                 )
-                .Entry("db");
+                .AddEntryPoint("db");
 
         Assert.Equal(
-            (0.9m, 0.9m, LoadVerdict.Carried),
-            (Group(Db(90)).Utilisation, Group(Db(90)).Losses[0].Utilisation, Group(Db(90)).Verdict)
+            (0.9m, 0.9m, LoadOutcome.Carried),
+            (GetGroupLoad(Db(90)).Utilisation, GetGroupLoad(Db(90)).Losses[0].Utilisation, GetGroupLoad(Db(90)).Verdict)
         );
-        Assert.Equal(LoadVerdict.Overloaded, Group(Db(110)).Verdict);
-        Assert.Equal(["db x2"], Db(90).Cuts());
+        Assert.Equal(LoadOutcome.Overloaded, GetGroupLoad(Db(110)).Verdict);
+        Assert.Equal(["db x2"], Db(90).GetCutSets());
     }
 
     [Theory]
-    [InlineData(0.6, 1.0, null, LoadVerdict.Carried)] // 90 % of the request, which the host keeps for it
-    [InlineData(0.8, 1.0, null, LoadVerdict.Unknown)] // 120 % of it, and no limit
-    [InlineData(0.8, 1.0, 2.0, LoadVerdict.Unknown)] // 120 % of it, below the limit
-    [InlineData(0.8, 1.0, 1.0, LoadVerdict.Overloaded)] // 120 % of the limit
-    public void An_instance_is_sure_of_its_request_and_takes_no_more_than_its_limit(
+    [InlineData(0.6, 1.0, null, LoadOutcome.Carried)] // 90 % of the request, which the host keeps for it
+    [InlineData(0.8, 1.0, null, LoadOutcome.Unknown)] // 120 % of it, and no limit
+    [InlineData(0.8, 1.0, 2.0, LoadOutcome.Unknown)] // 120 % of it, below the limit
+    [InlineData(0.8, 1.0, 1.0, LoadOutcome.Overloaded)] // 120 % of the limit
+    public void The_capacity_of_an_instance_lies_between_its_request_and_its_limit(
         double target,
         double request,
         double? limit,
-        LoadVerdict expected
+        LoadOutcome expected
     )
     {
         var system = new SystemBuilder()
-            .Component(Autoscaled("web", 3, (decimal)target, (decimal)request, (decimal?)limit))
-            .Entry("web");
+            .AddComponent(CreateAutoscaledComponent("web", 3, (decimal)target, (decimal)request, (decimal?)limit))
+            .AddEntryPoint("web");
 
-        Assert.Equal(expected, Group(system).Verdict);
-        Assert.Empty(system.Cuts()); // What an autoscaler keeps is no proof of a load: three must be lost.
+        Assert.Equal(expected, GetGroupLoad(system).Verdict);
+        Assert.Empty(system.GetCutSets()); // What an autoscaler keeps is no proof of a load: three must be lost.
     }
 
     [Fact]
-    public void How_many_instances_an_autoscaler_runs_at_peak_is_not_known()
+    public void The_peak_instance_count_of_an_autoscaler_is_unknown()
     {
         SystemBuilder With(decimal load) =>
             new SystemBuilder()
-                .Component(Made("web") with { Instances = Count.Between(3, 9, "scaled"), Capacity = Declared(load, 100) })
-                .Entry("web");
+                .AddComponent(
+                    CreateComponent("web") with
+                    {
+                        Instances = Count.FromRange(3, 9, "scaled"),
+                        Capacity = CreateCapacity(load, 100),
+                    }
+                )
+                .AddEntryPoint("web");
 
-        Assert.Equal(LoadVerdict.Carried, Group(With(200)).Verdict);
-        Assert.Equal(LoadVerdict.Unknown, Group(With(500)).Verdict);
-        Assert.Equal(LoadVerdict.Overloaded, Group(With(901)).Verdict);
-        Assert.DoesNotContain("web", With(500).Cuts());
+        Assert.Equal(LoadOutcome.Carried, GetGroupLoad(With(200)).Verdict);
+        Assert.Equal(LoadOutcome.Unknown, GetGroupLoad(With(500)).Verdict);
+        Assert.Equal(LoadOutcome.Overloaded, GetGroupLoad(With(901)).Verdict);
+        Assert.DoesNotContain("web", With(500).GetCutSets());
     }
 
     [Fact]
-    public void Without_any_load_nothing_is_said()
+    public void Capacity_is_not_reported_without_any_load()
     {
-        var silent = new SystemBuilder().Component("web", 2).Component("api", 3).Needs("web", "api").Entry("web").Analyse();
+        var silent = new SystemBuilder()
+            .AddComponent("web", 2)
+            .AddComponent("api", 3)
+            .AddDependency("web", "api")
+            .AddEntryPoint("web")
+            .Analyze();
 
         Assert.Null(silent.Targets[0].Capacity);
         Assert.DoesNotContain(silent.Findings, f => f.RuleId is "SPOF7010" or "SPOF7011");
     }
 
     [Fact]
-    public void Beside_a_known_load_the_others_say_why_theirs_is_not()
+    public void Groups_with_an_unknown_load_give_the_reason_if_another_load_is_known()
     {
         var groups = new SystemBuilder()
-            .Loaded("web", 2, 50, 100)
-            .Component("api", 3)
-            .Component("db")
-            .Entry("web")
-            .Analyse()
+            .AddComponentWithLoad("web", 2, 50, 100)
+            .AddComponent("api", 3)
+            .AddComponent("db")
+            .AddEntryPoint("web")
+            .Analyze()
             .Targets[0]
             .Capacity!.Groups;
 
@@ -172,23 +201,33 @@ public sealed class SurvivorTests
     }
 
     [Fact]
-    public void A_load_that_cannot_be_judged_says_why()
+    public void A_load_that_cannot_be_analyzed_gives_the_reason()
     {
-        var joined = Made("cluster") with { CanFail = false, Capacity = Declared(50, 100) };
-        var twice = Made("web") with { Instances = new Count(null, 3, "defined 2 times"), Capacity = Declared(50, 100) };
+        var joined = CreateComponent("cluster") with { CanFail = false, Capacity = CreateCapacity(50, 100) };
+        var twice = CreateComponent("web") with
+        {
+            Instances = new Count(null, 3, "defined 2 times"),
+            Capacity = CreateCapacity(50, 100),
+        };
 
         Assert.Contains(
             "set the capacity of its members",
-            Group(new SystemBuilder().Component(joined)).UnknownReason,
+            GetGroupLoad(new SystemBuilder().AddComponent(joined)).UnknownReason,
             StringComparison.Ordinal
         );
-        Assert.Equal("defined 2 times", Group(new SystemBuilder().Component(twice)).UnknownReason);
+        Assert.Equal("defined 2 times", GetGroupLoad(new SystemBuilder().AddComponent(twice)).UnknownReason);
     }
 
-    internal static Component Autoscaled(string id, int instances, decimal target, decimal request, decimal? limit) =>
-        Made(id) with
+    internal static Component CreateAutoscaledComponent(
+        string id,
+        int instances,
+        decimal target,
+        decimal request,
+        decimal? limit
+    ) =>
+        CreateComponent(id) with
         {
-            Instances = Count.Between(instances, instances + 5, "scaled"),
+            Instances = Count.FromRange(instances, instances + 5, "scaled"),
             Capacity = new Capacity
             {
                 Source = LoadSource.Autoscaler,

@@ -3,22 +3,23 @@ using Spof.Analysis.FaultTrees;
 
 namespace Spof.Analysis.Tests.FaultTrees;
 
-/// <summary>Trees whose answer is known in closed form.</summary>
+/// <summary>Tests fault trees that have a closed-form solution.</summary>
 public sealed class KnownTreeTests
 {
     [Fact]
-    public void A_bridge_of_five_parts_has_four_minimal_cut_sets()
+    public void A_bridge_of_five_components_has_four_minimal_cut_sets()
     {
-        // The textbook bridge: a and b leave the source, d and e reach the sink, c joins them. 0.97848 works at 0.9 each.
-        var model = SolvedTree.Model(
+        // The textbook bridge: a and b leave the source, d and e reach the sink, and c joins them. Its reliability is 0.97848 if
+        // each component has 0.9.
+        var model = FaultTreeTestHelpers.CreateModel(
             0.1,
-            ("top", Formula.And(Path("a", "d"), Path("b", "e"), Path("a", "c", "e"), Path("b", "c", "d")))
+            ("top", GateFormula.CreateAnd(Path("a", "d"), Path("b", "e"), Path("a", "c", "e"), Path("b", "c", "d")))
         );
-        var solution = SolvedTree.Solve(model);
-        Assert.Equal(["a+b", "a+c+e", "b+c+d", "d+e"], SolvedTree.Sets(solution));
+        var solution = FaultTreeTestHelpers.Solve(model);
+        Assert.Equal(["a+b", "a+c+e", "b+c+d", "d+e"], FaultTreeTestHelpers.FormatCutSets(solution));
         Assert.Equal(1 - 0.97848, solution.Probability!.Value, 1e-15);
 
-        static Formula Path(params string[] parts) => Formula.Or([.. parts.Select(Formula.FormulaOfGate)]);
+        static GateFormula Path(params string[] parts) => GateFormula.CreateOr([.. parts.Select(GateFormula.CreateReference)]);
     }
 
     [Theory]
@@ -27,134 +28,156 @@ public sealed class KnownTreeTests
     [InlineData(60, 31)]
     public void At_least_k_of_n_is_the_binomial_distribution(int n, int k)
     {
-        var solution = SolvedTree.Solve(SolvedTree.Model(0.25, ("top", Formula.AtLeast(k, SolvedTree.Events("e", n)))));
-        var expected = Enumerable.Range(k, n - k + 1).Sum(i => (double)Choose(n, i) * Math.Pow(0.25, i) * Math.Pow(0.75, n - i));
+        var solution = FaultTreeTestHelpers.Solve(
+            FaultTreeTestHelpers.CreateModel(
+                0.25,
+                ("top", GateFormula.CreateAtLeast(k, FaultTreeTestHelpers.CreateEvents("e", n)))
+            )
+        );
+        var expected = Enumerable
+            .Range(k, n - k + 1)
+            .Sum(i => (double)ComputeBinomial(n, i) * Math.Pow(0.25, i) * Math.Pow(0.75, n - i));
         Assert.Equal(1, solution.Probability!.Value / expected, 1e-12);
-        Assert.Equal(Choose(n, k), solution.CutSets!.Total);
-        Assert.Equal(Choose(n, k), solution.CutSets.CountByOrder[k]);
-        Assert.Equal(k, solution.CutSets.List().First().Length);
+        Assert.Equal(ComputeBinomial(n, k), solution.CutSets!.TotalCount);
+        Assert.Equal(ComputeBinomial(n, k), solution.CutSets.CountByOrder[k]);
+        Assert.Equal(k, solution.CutSets.EnumerateAll().First().Length);
     }
 
     [Fact]
-    public void More_sets_than_a_machine_word_counts_are_counted_and_begun_to_be_listed()
+    public void A_cut_set_count_beyond_64_bits_is_exact_and_the_first_sets_are_listed()
     {
-        var groups = Enumerable.Range(0, 40).Select(g => Formula.Or(SolvedTree.Events($"g{g}e", 30))).ToArray();
-        var solution = SolvedTree.Solve(SolvedTree.Model(0.5, ("top", Formula.And(groups))));
-        Assert.Equal(BigInteger.Pow(30, 40), solution.CutSets!.Total);
-        Assert.Equal(100, solution.CutSets.List().Take(100).Distinct().Count());
-        Assert.All(solution.CutSets.List().Take(100), s => Assert.Equal(40, s.Length));
+        var groups = Enumerable
+            .Range(0, 40)
+            .Select(g => GateFormula.CreateOr(FaultTreeTestHelpers.CreateEvents($"g{g}e", 30)))
+            .ToArray();
+        var solution = FaultTreeTestHelpers.Solve(FaultTreeTestHelpers.CreateModel(0.5, ("top", GateFormula.CreateAnd(groups))));
+        Assert.Equal(BigInteger.Pow(30, 40), solution.CutSets!.TotalCount);
+        Assert.Equal(100, solution.CutSets.EnumerateAll().Take(100).Distinct().Count());
+        Assert.All(solution.CutSets.EnumerateAll().Take(100), s => Assert.Equal(40, s.Length));
     }
 
     [Fact]
     public void A_set_with_more_events_than_a_word_has_bits_is_listed()
     {
-        var solution = SolvedTree.Solve(
-            SolvedTree.Model(
+        var solution = FaultTreeTestHelpers.Solve(
+            FaultTreeTestHelpers.CreateModel(
                 0.5,
                 (
                     "top",
-                    Formula.Or(
-                        Formula.And(SolvedTree.Events("a", 70)),
-                        Formula.And(SolvedTree.Events("b", 90)),
-                        Formula.FormulaOfGate("c")
+                    GateFormula.CreateOr(
+                        GateFormula.CreateAnd(FaultTreeTestHelpers.CreateEvents("a", 70)),
+                        GateFormula.CreateAnd(FaultTreeTestHelpers.CreateEvents("b", 90)),
+                        GateFormula.CreateReference("c")
                     )
                 )
             )
         );
-        Assert.Equal([1, 70, 90], solution.CutSets!.List().Select(s => s.Length));
+        Assert.Equal([1, 70, 90], solution.CutSets!.EnumerateAll().Select(s => s.Length));
     }
 
     [Fact]
-    public void An_order_limit_leaves_out_larger_sets_only_also_across_modules()
+    public void An_order_limit_omits_only_larger_cut_sets_even_across_modules()
     {
-        var pair = Formula.And(Formula.FormulaOfGate("a"), Formula.FormulaOfGate("b"));
-        var model = SolvedTree.Model(
+        var pair = GateFormula.CreateAnd(GateFormula.CreateReference("a"), GateFormula.CreateReference("b"));
+        var model = FaultTreeTestHelpers.CreateModel(
             0.5,
-            ("top", Formula.Or(Formula.And(Formula.FormulaOfGate("m"), Formula.FormulaOfGate("c")), Formula.FormulaOfGate("d"))),
-            ("m", Formula.Or(pair, Formula.FormulaOfGate("x")))
+            (
+                "top",
+                GateFormula.CreateOr(
+                    GateFormula.CreateAnd(GateFormula.CreateReference("m"), GateFormula.CreateReference("c")),
+                    GateFormula.CreateReference("d")
+                )
+            ),
+            ("m", GateFormula.CreateOr(pair, GateFormula.CreateReference("x")))
         );
-        var two = SolvedTree.Solve(model, options: new FaultTreeOptions { MaxOrder = 2 });
-        Assert.Equal(["c+x", "d"], SolvedTree.Sets(two));
-        Assert.Equal(["a+b+c", "c+x", "d"], SolvedTree.Sets(SolvedTree.Solve(model)));
+        var two = FaultTreeTestHelpers.Solve(model, options: new FaultTreeOptions { MaxOrder = 2 });
+        Assert.Equal(["c+x", "d"], FaultTreeTestHelpers.FormatCutSets(two));
+        Assert.Equal(["a+b+c", "c+x", "d"], FaultTreeTestHelpers.FormatCutSets(FaultTreeTestHelpers.Solve(model)));
     }
 
     [Theory]
     [InlineData(true, "", 1)]
     [InlineData(false, null, 0)]
-    public void A_top_event_that_always_or_never_happens_has_the_empty_set_or_none(bool value, string? sets, double probability)
+    public void A_constant_top_event_has_the_empty_cut_set_or_no_cut_set(bool value, string? sets, double probability)
     {
         var model = new FaultTreeModel(
             "m",
-            [new GateDefinition("top", Formula.Or(Formula.FormulaOfGate("h"), new ConstantFormula(false)))],
+            [new GateDefinition("top", GateFormula.CreateOr(GateFormula.CreateReference("h"), new ConstantFormula(false)))],
             [],
-            [new HouseDefinition("h", value)]
+            [new HouseEventDefinition("h", value)]
         );
-        var solution = SolvedTree.Solve(model);
-        Assert.Equal(sets is null ? [] : [sets], SolvedTree.Sets(solution));
+        var solution = FaultTreeTestHelpers.Solve(model);
+        Assert.Equal(sets is null ? [] : [sets], FaultTreeTestHelpers.FormatCutSets(solution));
         Assert.Equal(probability, solution.Probability);
         Assert.Empty(solution.Importances);
     }
 
     [Fact]
-    public void An_event_without_a_probability_leaves_the_cut_sets()
+    public void Cut_sets_are_found_even_if_an_event_has_no_probability()
     {
-        var solution = SolvedTree.Solve(
-            SolvedTree.Model(null, ("top", Formula.Or(Formula.FormulaOfGate("a"), Formula.FormulaOfGate("b"))))
+        var solution = FaultTreeTestHelpers.Solve(
+            FaultTreeTestHelpers.CreateModel(
+                null,
+                ("top", GateFormula.CreateOr(GateFormula.CreateReference("a"), GateFormula.CreateReference("b")))
+            )
         );
-        Assert.Equal(["a", "b"], SolvedTree.Sets(solution));
+        Assert.Equal(["a", "b"], FaultTreeTestHelpers.FormatCutSets(solution));
         Assert.Null(solution.Probability);
-        Assert.Equal("'a' has no probability", solution.WhyNoProbability);
+        Assert.Equal("'a' has no probability", solution.MissingProbabilityReason);
     }
 
     [Fact]
-    public void A_diagram_that_grows_too_large_is_given_up_with_a_reason()
+    public void A_BDD_that_grows_too_large_is_abandoned_with_a_reason()
     {
-        // Two of many pairs that cross each other: no order keeps all of them together.
+        // The pairs overlap, so no variable order keeps all of them adjacent.
         var pairs = Enumerable
             .Range(0, 12)
             .SelectMany(i =>
                 Enumerable
                     .Range(i + 1, 11)
-                    .Select(j => Formula.And(Formula.FormulaOfGate($"e{i}"), Formula.FormulaOfGate($"e{j}")))
+                    .Select(j =>
+                        GateFormula.CreateAnd(GateFormula.CreateReference($"e{i}"), GateFormula.CreateReference($"e{j}"))
+                    )
             )
             .ToArray();
-        var model = SolvedTree.Model(0.5, ("top", Formula.AtLeast(9, pairs)));
-        var solution = SolvedTree.Solve(model, options: new FaultTreeOptions { NodeLimit = 100 });
+        var model = FaultTreeTestHelpers.CreateModel(0.5, ("top", GateFormula.CreateAtLeast(9, pairs)));
+        var solution = FaultTreeTestHelpers.Solve(model, options: new FaultTreeOptions { NodeLimit = 100 });
         Assert.Null(solution.CutSets);
         Assert.Null(solution.Probability);
-        Assert.Equal("a diagram of its minimal cut sets of 'top' has more than 100 nodes", solution.WhyNoCutSets);
-        Assert.NotNull(SolvedTree.Solve(model).Probability);
+        Assert.Equal("a diagram of its minimal cut sets of 'top' has more than 100 nodes", solution.MissingCutSetsReason);
+        Assert.NotNull(FaultTreeTestHelpers.Solve(model).Probability);
     }
 
     [Fact]
-    public void A_chain_of_a_hundred_thousand_gates_and_a_diagram_of_as_many_levels_are_solved()
+    public void A_chain_of_100000_gates_and_a_BDD_of_100000_levels_are_solved()
     {
         const int Length = 100_000;
         var gates = Enumerable
             .Range(0, Length)
             .Select(i => new GateDefinition(
                 $"g{i}",
-                i + 1 == Length ? Formula.FormulaOfGate("shared")
-                    : i % 2 == 0 ? Formula.Or(Formula.FormulaOfGate($"e{i}"), Formula.FormulaOfGate($"g{i + 1}"))
-                    : Formula.And(
-                        Formula.Or(Formula.FormulaOfGate("shared"), Formula.FormulaOfGate($"e{i}")),
-                        Formula.FormulaOfGate($"g{i + 1}")
+                i + 1 == Length ? GateFormula.CreateReference("shared")
+                    : i % 2 == 0
+                        ? GateFormula.CreateOr(GateFormula.CreateReference($"e{i}"), GateFormula.CreateReference($"g{i + 1}"))
+                    : GateFormula.CreateAnd(
+                        GateFormula.CreateOr(GateFormula.CreateReference("shared"), GateFormula.CreateReference($"e{i}")),
+                        GateFormula.CreateReference($"g{i + 1}")
                     )
             ));
         var model = new FaultTreeModel(
             "chain",
             [.. gates],
             [
-                new EventDefinition("shared", 0.001),
-                .. Enumerable.Range(0, Length - 1).Select(i => new EventDefinition($"e{i}", 1e-9)),
+                new BasicEventDefinition("shared", 0.001),
+                .. Enumerable.Range(0, Length - 1).Select(i => new BasicEventDefinition($"e{i}", 1e-9)),
             ],
             []
         );
-        var solution = SolvedTree.Solve(model, options: new FaultTreeOptions { MaxOrder = 2 });
-        Assert.Contains("e0", SolvedTree.Sets(solution));
+        var solution = FaultTreeTestHelpers.Solve(model, options: new FaultTreeOptions { MaxOrder = 2 });
+        Assert.Contains("e0", FaultTreeTestHelpers.FormatCutSets(solution));
         Assert.InRange(solution.Probability!.Value, 0.001, 0.0011);
     }
 
-    private static BigInteger Choose(int n, int k) =>
+    private static BigInteger ComputeBinomial(int n, int k) =>
         Enumerable.Range(1, k).Aggregate(BigInteger.One, (c, i) => c * (n - k + i) / i);
 }

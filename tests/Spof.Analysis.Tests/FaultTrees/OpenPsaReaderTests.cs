@@ -30,14 +30,14 @@ public sealed class OpenPsaReaderTests
             </opsa-mef>
             """
         );
-        var solution = SolvedTree.Solve(model);
+        var solution = FaultTreeTestHelpers.Solve(model);
         Assert.Equal("plant", model.Name);
-        Assert.Equal(["p1+p2", "p1+p3", "p2+p3", "valve"], SolvedTree.Sets(solution));
+        Assert.Equal(["p1+p2", "p1+p3", "p2+p3", "valve"], FaultTreeTestHelpers.FormatCutSets(solution));
         Assert.Equal([0.01, 0.25, 1, null], solution.Tree.Events.Select(e => e.Probability));
     }
 
     [Fact]
-    public void What_is_private_in_a_component_hides_what_is_public()
+    public void A_private_name_in_a_component_hides_a_public_name()
     {
         var model = Read(
             """
@@ -53,24 +53,24 @@ public sealed class OpenPsaReaderTests
             </define-fault-tree></opsa-mef>
             """
         );
-        Assert.Equal(["e+f", "e+ft.c.e"], SolvedTree.Sets(SolvedTree.Solve(model)));
+        Assert.Equal(["e+f", "e+ft.c.e"], FaultTreeTestHelpers.FormatCutSets(FaultTreeTestHelpers.Solve(model)));
     }
 
     [Fact]
-    public void A_model_may_lie_in_several_inputs_and_an_error_names_the_right_one()
+    public void A_model_can_span_several_inputs_and_an_error_names_the_right_one()
     {
-        var gates = Stream(
+        var gates = CreateStream(
             """<opsa-mef><define-fault-tree name="ft"><define-gate name="top"><event name="e"/></define-gate></define-fault-tree></opsa-mef>"""
         );
-        var events = Stream(
+        var events = CreateStream(
             "<opsa-mef><model-data>\n<define-basic-event name=\"e\"><float value=\"0.5\"/></define-basic-event></model-data></opsa-mef>"
         );
-        Assert.Equal(0.5, SolvedTree.Solve(OpenPsaReader.Read([gates, events])).Probability);
+        Assert.Equal(0.5, FaultTreeTestHelpers.Solve(OpenPsaReader.Read([gates, events])).Probability);
         gates.Position = 0;
         var problem = Assert.Throws<FaultTreeException>(() =>
-            OpenPsaReader.Read([gates, Stream("<opsa-mef>\n\n<x/></opsa-mef>")])
+            OpenPsaReader.Read([gates, CreateStream("<opsa-mef>\n\n<x/></opsa-mef>")])
         );
-        Assert.Equal((new Place(1, 3), "<x> is not supported"), (problem.Place, problem.Message));
+        Assert.Equal((new FaultTreeLocation(1, 3), "<x> is not supported"), (problem.Location, problem.Message));
     }
 
     [Theory]
@@ -137,14 +137,14 @@ public sealed class OpenPsaReaderTests
         2,
         "'maybe' is neither true nor false"
     )]
-    public void What_is_wrong_or_not_supported_is_an_error_with_its_line(string text, int line, string message)
+    public void Invalid_or_unsupported_content_is_an_error_with_its_line(string text, int line, string message)
     {
         var problem = Assert.Throws<FaultTreeException>(() => Read(text));
-        Assert.Equal((line, message), (problem.Place.Line, problem.Message));
+        Assert.Equal((line, message), (problem.Location.Line, problem.Message));
     }
 
     [Fact]
-    public void A_formula_that_is_nested_too_deep_is_an_error_and_no_crash()
+    public void A_formula_that_is_nested_too_deeply_is_an_error_and_not_a_crash()
     {
         var deep =
             string.Concat(Enumerable.Repeat("<or>", 100_000))
@@ -161,26 +161,26 @@ public sealed class OpenPsaReaderTests
     [Fact]
     public void Names_that_the_format_does_not_allow_are_rewritten_and_stay_different()
     {
-        var model = SolvedTree.Model(
+        var model = FaultTreeTestHelpers.CreateModel(
             0.5,
             (
                 "the top",
-                Formula.And(
-                    Formula.FormulaOfGate("k8s:shop/db-1"),
-                    Formula.FormulaOfGate("k8s_shop_db-1"),
-                    Formula.FormulaOfGate("7")
+                GateFormula.CreateAnd(
+                    GateFormula.CreateReference("k8s:shop/db-1"),
+                    GateFormula.CreateReference("k8s_shop_db-1"),
+                    GateFormula.CreateReference("7")
                 )
             )
         );
         using var stream = new MemoryStream();
         OpenPsaWriter.Write(FaultTree.Compile(model), stream);
         stream.Position = 0;
-        var again = SolvedTree.Solve(OpenPsaReader.Read(stream));
-        Assert.Equal(["_7+k8s_shop_db-1+k8s_shop_db-1_2"], SolvedTree.Sets(again));
+        var again = FaultTreeTestHelpers.Solve(OpenPsaReader.Read(stream));
+        Assert.Equal(["_7+k8s_shop_db-1+k8s_shop_db-1_2"], FaultTreeTestHelpers.FormatCutSets(again));
         Assert.Contains("<label>k8s:shop/db-1</label>", Encoding.UTF8.GetString(stream.ToArray()), StringComparison.Ordinal);
     }
 
-    private static FaultTreeModel Read(string text) => OpenPsaReader.Read(Stream(text));
+    private static FaultTreeModel Read(string text) => OpenPsaReader.Read(CreateStream(text));
 
-    private static MemoryStream Stream(string text) => new(Encoding.UTF8.GetBytes(text));
+    private static MemoryStream CreateStream(string text) => new(Encoding.UTF8.GetBytes(text));
 }

@@ -4,8 +4,8 @@ using Spof.Analysis.FaultTrees.OpenPsa;
 namespace Spof.Analysis.Tests.FaultTrees;
 
 /// <summary>
-/// Published trees with known answers. They are not part of this repository; the Debian package <c>scram</c> brings the ones named
-/// here, and the variable <c>SPOF_FAULT_TREES</c> names another folder with them. Skipped where they are absent.
+/// Tests published fault trees with known results. The trees are not in this repository: the Debian package <c>scram</c> installs
+/// them, and the variable <c>SPOF_FAULT_TREES</c> can name another folder. The tests are skipped if the trees are missing.
 /// </summary>
 public sealed class PublishedTreeTests
 {
@@ -21,7 +21,7 @@ public sealed class PublishedTreeTests
     )]
     [InlineData("Baobab/baobab2.xml", "Baobab/baobab2-basic-events.xml", "0 6 121 268 630 3780", 0.0208686)]
     [InlineData("ThreeMotor/three_motor.xml", null, "1 3 0 8", 0.0211538)]
-    public void Counts_by_order_and_probability_are_the_known_ones(
+    public void Cut_set_counts_by_order_and_the_probability_match_the_published_values(
         string gates,
         string? events,
         string counts,
@@ -31,16 +31,16 @@ public sealed class PublishedTreeTests
         var model = Read(gates, events);
         foreach (var engine in Enum.GetValues<FaultTreeEngine>())
         {
-            var solution = SolvedTree.Solve(model, options: new FaultTreeOptions { Engine = engine });
+            var solution = FaultTreeTestHelpers.Solve(model, options: new FaultTreeOptions { Engine = engine });
             Assert.Equal(counts, string.Join(' ', solution.CutSets!.CountByOrder.Skip(1)));
 
-            // That many digits are published.
+            // The tolerance matches the number of published digits.
             Assert.Equal(1, solution.Probability!.Value / probability, 1e-5);
         }
     }
 
     [Fact]
-    public void A_tree_with_real_negations_is_refused() =>
+    public void A_non_coherent_tree_is_rejected() =>
         Assert.Contains(
             "is not coherent",
             Assert

@@ -3,7 +3,7 @@ using Spof.Analysis.FaultTrees;
 
 namespace Spof.Analysis.Tests.FaultTrees;
 
-/// <summary>Small random fault trees with everything that may occur: shared gates, quorums, constants, negations that cancel out.</summary>
+/// <summary>Generates small random fault trees with shared gates, quorums, constants and negations that cancel out.</summary>
 internal static class RandomTrees
 {
     /// <summary>Probabilities are multiples of one sixteenth, so that exact sums fit into 64 bits.</summary>
@@ -18,7 +18,7 @@ internal static class RandomTrees
         var definitions = new List<GateDefinition>();
         for (var g = gates - 1; g >= 0; g--)
         {
-            definitions.Add(new GateDefinition($"g{g}", Operation(random, g, gates, events, houses, 0)));
+            definitions.Add(new GateDefinition($"g{g}", CreateOperation(random, g, gates, events, houses, 0)));
         }
 
         return new FaultTreeModel(
@@ -27,25 +27,25 @@ internal static class RandomTrees
             [
                 .. Enumerable
                     .Range(0, events)
-                    .Select(e => new EventDefinition(
+                    .Select(e => new BasicEventDefinition(
                         $"e{e}",
                         random.Next(0, 10) == 0 ? random.Next(0, 2) : random.Next(1, Denominator) / (double)Denominator
                     )),
             ],
-            [.. Enumerable.Range(0, houses).Select(h => new HouseDefinition($"h{h}", random.Next(2) == 0))]
+            [.. Enumerable.Range(0, houses).Select(h => new HouseEventDefinition($"h{h}", random.Next(2) == 0))]
         );
     }
 
-    private static Formula Operation(Random random, int gate, int gates, int events, int houses, int depth)
+    private static GateFormula CreateOperation(Random random, int gate, int gates, int events, int houses, int depth)
     {
-        ImmutableArray<Formula> arguments =
+        ImmutableArray<GateFormula> arguments =
         [
             .. Enumerable
                 .Range(0, random.Next(15) == 0 ? 1 : random.Next(2, 5))
-                .Select(_ => Argument(random, gate, gates, events, houses, depth)),
+                .Select(_ => CreateArgument(random, gate, gates, events, houses, depth)),
         ];
 
-        // OR and AND mostly take turns, as in real trees; else much of a tree is absorbed.
+        // OR and AND mostly alternate, as in real trees. Otherwise absorption removes much of a tree.
         return random.Next(12) switch
         {
             < 3 => new OperationFormula((gate + depth) % 2 == 0 ? FormulaOperator.And : FormulaOperator.Or, arguments),
@@ -56,8 +56,8 @@ internal static class RandomTrees
                 arguments,
                 random.Next(random.Next(20) == 0 ? 0 : 1, arguments.Length + 1)
             ),
-            _ => Formula.Not(
-                Formula.Not(
+            _ => GateFormula.CreateNot(
+                GateFormula.CreateNot(
                     new OperationFormula(
                         FormulaOperator.Cardinality,
                         arguments,
@@ -69,18 +69,20 @@ internal static class RandomTrees
         };
     }
 
-    private static Formula Argument(Random random, int gate, int gates, int events, int houses, int depth) =>
+    private static GateFormula CreateArgument(Random random, int gate, int gates, int events, int houses, int depth) =>
         random.Next(20) switch
         {
-            < 8 when gate + 1 < gates => Formula.FormulaOfGate($"g{random.Next(gate + 1, Math.Min(gates, gate + 4))}"),
-            8 when depth < 2 => Operation(random, gate, gates, events, houses, depth + 1),
+            < 8 when gate + 1 < gates => GateFormula.CreateReference($"g{random.Next(gate + 1, Math.Min(gates, gate + 4))}"),
+            8 when depth < 2 => CreateOperation(random, gate, gates, events, houses, depth + 1),
             9 when houses > 0 && random.Next(4) == 0 => random.Next(2) == 0
-                ? Formula.FormulaOfGate("h0")
-                : Formula.Not(Formula.FormulaOfGate("h0")),
+                ? GateFormula.CreateReference("h0")
+                : GateFormula.CreateNot(GateFormula.CreateReference("h0")),
             10 when random.Next(10) == 0 => new ConstantFormula(random.Next(2) == 0),
-            12 => Formula.Not(new OperationFormula(FormulaOperator.Nand, [Event(random, events), Event(random, events)])),
-            _ => Event(random, events),
+            12 => GateFormula.CreateNot(
+                new OperationFormula(FormulaOperator.Nand, [CreateEvent(random, events), CreateEvent(random, events)])
+            ),
+            _ => CreateEvent(random, events),
         };
 
-    private static Formula Event(Random random, int events) => Formula.FormulaOfGate($"e{random.Next(events)}");
+    private static GateFormula CreateEvent(Random random, int events) => GateFormula.CreateReference($"e{random.Next(events)}");
 }

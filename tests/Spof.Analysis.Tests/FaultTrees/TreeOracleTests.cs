@@ -11,27 +11,27 @@ public sealed class TreeOracleTests
     private const int Trees = 20_000;
 
     [Fact]
-    public void All_engines_give_the_minimal_cut_sets_of_the_definition_on_random_trees()
+    public void All_engines_match_the_truth_table_cut_sets_on_random_trees()
     {
         var (sets, large) = (0, 0);
         for (var seed = 0; seed < Trees; seed++)
         {
             var model = RandomTrees.Create(seed);
             var tree = FaultTree.Compile(model, "g0");
-            var expected = new TruthTable(model, "g0").MinimalCutSets();
+            var expected = new TruthTable(model, "g0").FindMinimalCutSets();
             sets += expected.Count;
-            large += expected.Count(s => Order(s) > 2);
+            large += expected.Count(s => GetOrder(s) > 2);
             foreach (var engine in Enum.GetValues<FaultTreeEngine>())
             {
-                Same(
+                AssertSameCutSets(
                     seed,
                     engine,
                     expected,
-                    Solve(tree, new FaultTreeOptions { Engine = engine, Probability = false }),
+                    Solve(tree, new FaultTreeOptions { Engine = engine, ShouldComputeProbability = false }),
                     int.MaxValue
                 );
                 var order = 1 + (seed % 3);
-                Same(
+                AssertSameCutSets(
                     seed,
                     engine,
                     expected,
@@ -40,7 +40,7 @@ public sealed class TreeOracleTests
                         new FaultTreeOptions
                         {
                             Engine = engine,
-                            Probability = false,
+                            ShouldComputeProbability = false,
                             MaxOrder = order,
                         }
                     ),
@@ -48,10 +48,10 @@ public sealed class TreeOracleTests
                 );
             }
 
-            Assert.Equal(UpTo(expected, 2).Where(s => s.Length > 0), Families(tree));
+            Assert.Equal(FilterByMaxOrder(expected, 2).Where(s => s.Length > 0), SolveWithCutFamilies(tree));
         }
 
-        // The trees must really exercise the question.
+        // Verify that the random trees cover the interesting cases.
         Assert.True(sets > 3 * Trees / 2 && large > Trees / 3, $"{sets} sets, {large} of more than two events");
     }
 
@@ -61,24 +61,24 @@ public sealed class TreeOracleTests
         for (var seed = 0; seed < Trees; seed++)
         {
             var model = RandomTrees.Create(seed);
-            var solution = Solve(FaultTree.Compile(model, "g0"), new FaultTreeOptions { CutSets = false });
+            var solution = Solve(FaultTree.Compile(model, "g0"), new FaultTreeOptions { ShouldFindCutSets = false });
             var oracle = new TruthTable(model, "g0");
-            var p = oracle.Numerator();
-            Near(seed, p * oracle.Unit, solution.Probability!.Value);
+            var p = oracle.ComputeProbabilityNumerator();
+            AssertNear(seed, p * oracle.Unit, solution.Probability!.Value);
             foreach (var importance in p == 0 ? [] : solution.Importances)
             {
-                var e = Array.FindIndex([.. model.Events], d => d.Name == solution.Tree.Events[importance.Event].Name);
-                var (with, without) = (oracle.Numerator(e, true), oracle.Numerator(e, false));
+                var e = Array.FindIndex([.. model.Events], d => d.Name == solution.Tree.Events[importance.EventIndex].Name);
+                var (with, without) = (oracle.ComputeProbabilityNumerator(e, true), oracle.ComputeProbabilityNumerator(e, false));
                 var q = (long)(model.Events[e].Probability!.Value * RandomTrees.Denominator);
-                Near(seed, (with - without) * oracle.Unit, importance.Birnbaum);
-                Near(
+                AssertNear(seed, (with - without) * oracle.Unit, importance.Birnbaum);
+                AssertNear(
                     seed,
-                    Ratio((with - without) * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator),
+                    Divide((with - without) * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator),
                     importance.Criticality
                 );
-                Near(seed, Ratio(with * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator), importance.FussellVesely);
-                Near(seed, Ratio(with, p), importance.RiskAchievementWorth);
-                Near(seed, without == 0 ? double.PositiveInfinity : Ratio(p, without), importance.RiskReductionWorth);
+                AssertNear(seed, Divide(with * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator), importance.FussellVesely);
+                AssertNear(seed, Divide(with, p), importance.RiskAchievementWorth);
+                AssertNear(seed, without == 0 ? double.PositiveInfinity : Divide(p, without), importance.RiskReductionWorth);
             }
         }
     }
@@ -95,18 +95,24 @@ public sealed class TreeOracleTests
             var again = FaultTree.Compile(OpenPsaReader.Read(stream));
             Assert.Equal(tree.Events, again.Events);
             var (before, after) = (Solve(tree, new FaultTreeOptions()), Solve(again, new FaultTreeOptions()));
-            Assert.Equal(SolvedTree.Sets(before), SolvedTree.Sets(after));
-            Near(seed, before.Probability!.Value, after.Probability!.Value);
+            Assert.Equal(FaultTreeTestHelpers.FormatCutSets(before), FaultTreeTestHelpers.FormatCutSets(after));
+            AssertNear(seed, before.Probability!.Value, after.Probability!.Value);
         }
     }
 
     private static FaultTreeSolution Solve(FaultTree tree, FaultTreeOptions options) =>
         FaultTreeSolution.Solve(tree, options, TestContext.Current.CancellationToken);
 
-    private static void Same(int seed, FaultTreeEngine engine, List<string> all, FaultTreeSolution solution, int maxOrder)
+    private static void AssertSameCutSets(
+        int seed,
+        FaultTreeEngine engine,
+        List<string> all,
+        FaultTreeSolution solution,
+        int maxOrder
+    )
     {
-        var expected = UpTo(all, maxOrder);
-        var actual = SolvedTree.Sets(solution);
+        var expected = FilterByMaxOrder(all, maxOrder);
+        var actual = FaultTreeTestHelpers.FormatCutSets(solution);
         if (!expected.SequenceEqual(actual))
         {
             Assert.Fail(
@@ -117,27 +123,27 @@ public sealed class TreeOracleTests
         var counts = solution.CutSets!.CountByOrder;
         for (var order = 0; order < counts.Length; order++)
         {
-            Assert.Equal(expected.Count(s => Order(s) == order), counts[order]);
+            Assert.Equal(expected.Count(s => GetOrder(s) == order), counts[order]);
         }
 
-        Assert.Equal(expected.Count, solution.CutSets.Total);
+        Assert.Equal(expected.Count, solution.CutSets.TotalCount);
     }
 
-    private static List<string> UpTo(List<string> sets, int order) => [.. sets.Where(s => Order(s) <= order)];
+    private static List<string> FilterByMaxOrder(List<string> sets, int order) => [.. sets.Where(s => GetOrder(s) <= order)];
 
-    private static int Order(string set) => set.Length == 0 ? 0 : set.Count(c => c == '+') + 1;
+    private static int GetOrder(string set) => set.Length == 0 ? 0 : set.Count(c => c == '+') + 1;
 
-    /// <summary>The families of order 2 that the system analysis uses, on the same tree.</summary>
-    private static List<string> Families(FaultTree tree)
+    /// <summary>Solves the same tree with the order-2 cut set families that the system analysis uses.</summary>
+    private static List<string> SolveWithCutFamilies(FaultTree tree)
     {
         if (tree.Events.IsEmpty)
         {
             return [];
         }
 
-        // Each node is a function: of its own event, or of one gate.
+        // Each node is a function of its own event or of one gate.
         var nodes = tree.Events.Length + tree.Gates.Length;
-        var leaves = new FamilyTable();
+        var leaves = new CutSetFamilyTable();
         for (var node = 0; node < nodes; node++)
         {
             leaves.AddFamily(tree.IsEvent(node) ? [node] : [], []);
@@ -146,17 +152,17 @@ public sealed class TreeOracleTests
         var graph = new MonotoneGraph
         {
             FunctionCount = nodes,
-            NeedStart = new int[nodes + 1],
-            NeedChild = [],
-            GateStart = [.. Enumerable.Range(0, nodes + 1).Select(n => Math.Max(0, n - tree.Events.Length))],
-            GateThreshold = [.. tree.Gates.Select(g => g.Threshold)],
-            GateChildStart = [0, .. tree.Gates.Select((_, i) => tree.Gates.Take(i + 1).Sum(g => g.Children.Length))],
-            GateChild = [.. tree.Gates.SelectMany(g => g.Children)],
+            HardEdgeOffsets = new int[nodes + 1],
+            HardEdgeTargets = [],
+            GateOffsets = [.. Enumerable.Range(0, nodes + 1).Select(n => Math.Max(0, n - tree.Events.Length))],
+            GateThresholds = [.. tree.Gates.Select(g => g.Threshold)],
+            GateChildOffsets = [0, .. tree.Gates.Select((_, i) => tree.Gates.Take(i + 1).Sum(g => g.Children.Length))],
+            GateChildFunctions = [.. tree.Gates.SelectMany(g => g.Children)],
         };
-        var top = FamilySolver.Solve(
+        var top = CutSetFamilySolver.Solve(
             graph,
-            new EvaluationOrder(graph, [tree.Top]),
-            [tree.Top],
+            new EvaluationOrder(graph, [tree.TopNode]),
+            [tree.TopNode],
             leaves,
             tree.Events.Length,
             tree.Events.Length,
@@ -164,14 +170,17 @@ public sealed class TreeOracleTests
             CancellationToken.None
         )[0];
         var pairs = top.Pairs.Select(p =>
-            TruthTable.Name([tree.Events[CutFamily.First(p)].Name, tree.Events[CutFamily.Second(p)].Name])
+            TruthTable.FormatCutSet([
+                tree.Events[CutSetFamily.GetFirstEvent(p)].Name,
+                tree.Events[CutSetFamily.GetSecondEvent(p)].Name,
+            ])
         );
         return [.. top.Singles.Select(e => tree.Events[e].Name).Concat(pairs).Order(StringComparer.Ordinal)];
     }
 
-    private static double Ratio(BigInteger numerator, BigInteger denominator) => (double)numerator / (double)denominator;
+    private static double Divide(BigInteger numerator, BigInteger denominator) => (double)numerator / (double)denominator;
 
-    private static void Near(int seed, double expected, double actual)
+    private static void AssertNear(int seed, double expected, double actual)
     {
         if (!(expected == actual || Math.Abs(expected - actual) <= 1e-13 * Math.Max(1, Math.Abs(expected))))
         {

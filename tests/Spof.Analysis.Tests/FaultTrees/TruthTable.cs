@@ -3,11 +3,11 @@ using Spof.Analysis.FaultTrees;
 
 namespace Spof.Analysis.Tests.FaultTrees;
 
-/// <summary>The definition, tried out on every state of the events of a model. Knows nothing of how the analysis works.</summary>
+/// <summary>Evaluates a model for every state of its events. It is independent of the analysis under test.</summary>
 internal sealed class TruthTable
 {
     private readonly FaultTreeModel _model;
-    private readonly Dictionary<string, Formula> _gates;
+    private readonly Dictionary<string, GateFormula> _gates;
     private readonly Dictionary<string, int> _events;
     private readonly Dictionary<string, bool> _houses;
     private readonly bool[] _table;
@@ -17,23 +17,23 @@ internal sealed class TruthTable
         _model = model;
         _gates = model.Gates.ToDictionary(g => g.Name, g => g.Formula);
         _events = model.Events.Select((e, i) => (e.Name, i)).ToDictionary();
-        _houses = model.HouseEvents.ToDictionary(h => h.Name, h => h.State);
+        _houses = model.HouseEvents.ToDictionary(h => h.Name, h => h.IsTrue);
         _table = new bool[1 << model.Events.Length];
         for (var state = 0; state < _table.Length; state++)
         {
-            _table[state] = Holds(Formula.FormulaOfGate(top), state);
+            _table[state] = Evaluate(GateFormula.CreateReference(top), state);
         }
     }
 
-    /// <summary>Sets of events that bring the top down, and no part of which does: names, sorted.</summary>
-    public List<string> MinimalCutSets()
+    /// <summary>Returns the sorted names of the event sets that cause the top event and have no subset that does.</summary>
+    public List<string> FindMinimalCutSets()
     {
         var sets = new List<string>();
         for (var state = 0; state < _table.Length; state++)
         {
-            if (_table[state] && Bits(state).All(e => !_table[state & ~(1 << e)]))
+            if (_table[state] && EnumerateSetBits(state).All(e => !_table[state & ~(1 << e)]))
             {
-                sets.Add(Name(Bits(state).Select(e => _model.Events[e].Name)));
+                sets.Add(FormatCutSet(EnumerateSetBits(state).Select(e => _model.Events[e].Name)));
             }
         }
 
@@ -41,12 +41,13 @@ internal sealed class TruthTable
         return sets;
     }
 
-    public static string Name(IEnumerable<string> events) => string.Join('+', events.Order(StringComparer.Ordinal));
+    public static string FormatCutSet(IEnumerable<string> events) => string.Join('+', events.Order(StringComparer.Ordinal));
 
     /// <summary>
-    /// The probability of the top event as an exact number of 16^n-ths; with one event taken as certain or impossible if asked for.
+    /// Returns the exact probability of the top event in units of 1/16^n, optionally with one event fixed as certain or
+    /// impossible.
     /// </summary>
-    public long Numerator(int fixedEvent = -1, bool happens = false)
+    public long ComputeProbabilityNumerator(int fixedEvent = -1, bool happens = false)
     {
         var values = Array.ConvertAll(_table, t => t ? 1L : 0);
         for (var e = _model.Events.Length - 1; e >= 0; e--)
@@ -67,7 +68,7 @@ internal sealed class TruthTable
 
     public double Unit => Math.Pow(RandomTrees.Denominator, -_model.Events.Length);
 
-    private static IEnumerable<int> Bits(int state)
+    private static IEnumerable<int> EnumerateSetBits(int state)
     {
         for (; state != 0; state &= state - 1)
         {
@@ -75,18 +76,18 @@ internal sealed class TruthTable
         }
     }
 
-    private bool Holds(Formula formula, int state) =>
+    private bool Evaluate(GateFormula formula, int state) =>
         formula switch
         {
             ConstantFormula constant => constant.Value,
             ReferenceFormula { Name: var name } when _events.TryGetValue(name, out var e) => (state >> e & 1) != 0,
             ReferenceFormula { Name: var name } when _houses.TryGetValue(name, out var house) => house,
-            ReferenceFormula { Name: var name } => Holds(_gates[name], state),
-            OperationFormula operation => Holds(operation, operation.Arguments.Count(a => Holds(a, state))),
+            ReferenceFormula { Name: var name } => Evaluate(_gates[name], state),
+            OperationFormula operation => Evaluate(operation, operation.Arguments.Count(a => Evaluate(a, state))),
             _ => throw new InvalidOperationException(),
         };
 
-    private static bool Holds(OperationFormula operation, int count) =>
+    private static bool Evaluate(OperationFormula operation, int count) =>
         operation.Operator switch
         {
             FormulaOperator.And => count == operation.Arguments.Length,

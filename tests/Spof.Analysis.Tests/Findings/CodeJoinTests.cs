@@ -13,29 +13,29 @@ public sealed class CodeJoinTests
     );
 
     [Fact]
-    public void A_third_party_client_without_resilience_is_one_more_hop_of_its_third_party()
+    public void A_client_without_resilience_is_merged_into_the_finding_of_its_third_party()
     {
-        var system = Payments();
-        system.CodeFindings.Add(Found("SPOF3001", "code:Payments/PaymentClient", "pay.example.com"));
-        var finding = Assert.Single(system.Analyse().Findings);
+        var system = CreatePaymentSystem();
+        system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "code:Payments/PaymentClient", "pay.example.com"));
+        var finding = Assert.Single(system.Analyze().Findings);
         Assert.Equal("SPOF7001", finding.RuleId);
         Assert.Equal(CallSite, finding.Chain.Where(e => e.Layer == EvidenceLayer.Code).ElementAt(1));
     }
 
     [Fact]
-    public void It_is_found_by_its_node_as_well()
+    public void A_code_finding_is_also_matched_by_its_node()
     {
-        var system = Payments();
-        system.CodeFindings.Add(Found("SPOF3001", "host:pay.example.com", null));
-        Assert.Equal("SPOF7001", Assert.Single(system.Analyse().Findings).RuleId);
+        var system = CreatePaymentSystem();
+        system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "host:pay.example.com", null));
+        Assert.Equal("SPOF7001", Assert.Single(system.Analyze().Findings).RuleId);
     }
 
     [Fact]
-    public void It_stands_alone_when_no_entry_point_depends_on_it()
+    public void A_code_finding_stays_separate_if_no_entry_point_depends_on_its_host()
     {
-        var system = Payments();
-        system.CodeFindings.Add(Found("SPOF3001", "code:Mail/MailClient", "mail.example.com"));
-        var finding = system.Analyse().Findings.Single(f => f.RuleId == "SPOF3001");
+        var system = CreatePaymentSystem();
+        system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "code:Mail/MailClient", "mail.example.com"));
+        var finding = system.Analyze().Findings.Single(f => f.RuleId == "SPOF3001");
         Assert.Null(finding.TargetId);
         Assert.Null(finding.Class);
         Assert.Empty(finding.Modes);
@@ -44,37 +44,42 @@ public sealed class CodeJoinTests
     }
 
     [Fact]
-    public void A_development_target_does_not_hide_it()
+    public void A_development_target_does_not_hide_a_code_finding()
     {
-        var system = Payments();
+        var system = CreatePaymentSystem();
         system.Role = TargetRole.Development;
-        system.CodeFindings.Add(Found("SPOF3001", "host:pay.example.com", null));
-        Assert.Equal(["SPOF3001", "SPOF7001"], system.Analyse().Findings.Select(f => f.RuleId).Order());
+        system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "host:pay.example.com", null));
+        Assert.Equal(["SPOF3001", "SPOF7001"], system.Analyze().Findings.Select(f => f.RuleId).Order());
     }
 
     [Fact]
-    public void Other_code_findings_are_passed_on_even_when_they_name_the_same_host()
+    public void Other_code_findings_stay_separate_even_if_they_name_the_same_host()
     {
-        var system = Payments();
-        system.CodeFindings.Add(Found("SPOF1001", "host:pay.example.com", null));
-        Assert.Equal(2, system.Analyse().Findings.Length);
+        var system = CreatePaymentSystem();
+        system.CodeFindings.Add(CreateCodeFinding("SPOF1001", "host:pay.example.com", null));
+        Assert.Equal(2, system.Analyze().Findings.Length);
     }
 
     [Fact]
     public void Two_findings_about_one_node_have_two_fingerprints()
     {
-        var system = Payments();
-        system.CodeFindings.Add(Found("SPOF1001", "code:Payments/PaymentClient", null));
-        system.CodeFindings.Add(Found("SPOF1001", "code:Payments/PaymentClient", null) with { Message = "Another one." });
-        Assert.Equal(3, system.Analyse().Findings.Select(f => f.Fingerprint).Distinct().Count());
+        var system = CreatePaymentSystem();
+        system.CodeFindings.Add(CreateCodeFinding("SPOF1001", "code:Payments/PaymentClient", null));
+        system.CodeFindings.Add(
+            CreateCodeFinding("SPOF1001", "code:Payments/PaymentClient", null) with
+            {
+                Message = "Another one.",
+            }
+        );
+        Assert.Equal(3, system.Analyze().Findings.Select(f => f.Fingerprint).Distinct().Count());
     }
 
     [Fact]
-    public void An_only_instance_and_the_state_that_forbids_a_second_one_are_one_finding_with_its_cures_in_order()
+    public void A_single_instance_and_its_in_process_state_are_one_finding_with_ordered_fixes()
     {
-        var system = WithState(1, true);
-        system.CodeFindings.Add(OfState());
-        var finding = Assert.Single(system.Analyse().Findings);
+        var system = CreateStatefulSystem(1, true);
+        system.CodeFindings.Add(CreateStateFinding());
+        var finding = Assert.Single(system.Analyze().Findings);
         Assert.Equal(("SPOF7001", FindingLevel.Error), (finding.RuleId, finding.Level));
         Assert.Equal(["entry:web"], finding.Stops);
         Assert.StartsWith("'cart' runs 1 instance and keeps state in memory.", finding.Message, StringComparison.Ordinal);
@@ -87,69 +92,73 @@ public sealed class CodeJoinTests
     }
 
     [Fact]
-    public void The_rule_about_a_field_is_a_hop_of_what_the_system_says_of_it()
+    public void A_code_finding_about_a_field_is_merged_into_the_system_finding()
     {
-        var system = WithState(3, true);
-        system.CodeFindings.Add(OfState());
-        Assert.Equal("SPOF7060", Assert.Single(system.Analyse().Findings).RuleId);
+        var system = CreateStatefulSystem(3, true);
+        system.CodeFindings.Add(CreateStateFinding());
+        Assert.Equal("SPOF7060", Assert.Single(system.Analyze().Findings).RuleId);
     }
 
     [Fact]
-    public void State_that_its_owner_accepts_in_the_code_stays_a_finding_of_its_own()
+    public void State_that_is_accepted_in_code_stays_a_separate_finding()
     {
-        var system = WithState(3, true);
+        var system = CreateStatefulSystem(3, true);
         system.CodeFindings.Add(
-            OfState() with
+            CreateStateFinding() with
             {
-                Stated = new StatedAcceptance("team", "planned", "2027-03-31", new SourcePosition("src/CartStore.cs", 8)),
+                Stated = new DeclaredAcceptance("team", "planned", "2027-03-31", new SourcePosition("src/CartStore.cs", 8)),
             }
         );
-        Assert.Equal(["SPOF4001", "SPOF7060"], system.Analyse().Findings.Select(f => f.RuleId).Order());
+        Assert.Equal(["SPOF4001", "SPOF7060"], system.Analyze().Findings.Select(f => f.RuleId).Order());
     }
 
-    private static CodeFinding OfState() =>
-        Found("SPOF4001", "code:Cart/CartStore", null) with
+    private static CodeFinding CreateStateFinding() =>
+        CreateCodeFinding("SPOF4001", "code:Cart/CartStore", null) with
         {
-            Evidence = Project(true).State[0].Evidence,
+            Evidence = CreateProject(true).State[0].Evidence,
         };
 
     [Fact]
-    public void With_several_instances_the_state_differs_between_them() =>
+    public void State_in_several_instances_is_reported_as_diverging() =>
         Assert.Contains(
             "runs 3 instances with in-memory state. Their results differ",
-            WithState(3, true).Analyse().Findings.Single(f => f.RuleId == "SPOF7060").Message
+            CreateStatefulSystem(3, true).Analyze().Findings.Single(f => f.RuleId == "SPOF7060").Message
         );
 
     [Fact]
-    public void State_that_is_not_critical_is_no_finding() =>
-        Assert.DoesNotContain(WithState(1, false).Analyse().Findings, f => f.RuleId == "SPOF7060");
+    public void State_that_is_not_critical_is_not_reported() =>
+        Assert.DoesNotContain(CreateStatefulSystem(1, false).Analyze().Findings, f => f.RuleId == "SPOF7060");
 
     [Fact]
     public void State_that_no_entry_point_needs_is_a_note()
     {
         var system = new SystemBuilder()
-            .Component("web", 3)
-            .Entry("web")
-            .Component(Made("cart") with { Projects = ["code:Cart"] });
-        system.Projects.Add(Project(true));
-        Assert.Equal(FindingLevel.Note, system.Analyse().Findings.Single().Level);
+            .AddComponent("web", 3)
+            .AddEntryPoint("web")
+            .AddComponent(CreateComponent("cart") with { Projects = ["code:Cart"] });
+        system.Projects.Add(CreateProject(true));
+        Assert.Equal(FindingLevel.Note, system.Analyze().Findings.Single().Level);
     }
 
-    private static SystemBuilder Payments() =>
-        new SystemBuilder().Component("web", 3).ThirdParty("pay.example.com").Needs("web", "host:pay.example.com").Entry("web");
+    private static SystemBuilder CreatePaymentSystem() =>
+        new SystemBuilder()
+            .AddComponent("web", 3)
+            .AddThirdParty("pay.example.com")
+            .AddDependency("web", "host:pay.example.com")
+            .AddEntryPoint("web");
 
-    private static SystemBuilder WithState(int instances, bool isCritical)
+    private static SystemBuilder CreateStatefulSystem(int instances, bool isCritical)
     {
         var system = new SystemBuilder()
-            .Component("web", 3)
-            .Component(Made("cart") with { Instances = Count.Exactly(instances), Projects = ["code:Cart"] })
-            .Needs("web", "cart")
-            .Entry("web");
-        system.Projects.Add(Project(isCritical));
+            .AddComponent("web", 3)
+            .AddComponent(CreateComponent("cart") with { Instances = Count.FromExact(instances), Projects = ["code:Cart"] })
+            .AddDependency("web", "cart")
+            .AddEntryPoint("web");
+        system.Projects.Add(CreateProject(isCritical));
         return system;
     }
 
-    private static CodeProject Project(bool isCritical) =>
+    private static CodeProject CreateProject(bool isCritical) =>
         new()
         {
             Id = "code:Cart",
@@ -168,7 +177,7 @@ public sealed class CodeJoinTests
             ],
         };
 
-    private static CodeFinding Found(string rule, string node, string? host) =>
+    private static CodeFinding CreateCodeFinding(string rule, string node, string? host) =>
         new(
             rule,
             FindingLevel.Warning,

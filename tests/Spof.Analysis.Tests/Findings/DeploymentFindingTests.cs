@@ -3,7 +3,7 @@ using static Spof.Analysis.Tests.SystemBuilder;
 
 namespace Spof.Analysis.Tests.Findings;
 
-/// <summary>SPOF7007, SPOF7008 and SPOF7050.</summary>
+/// <summary>Tests SPOF7007, SPOF7008 and SPOF7050.</summary>
 public sealed class DeploymentFindingTests
 {
     private static readonly Evidence Recreate = new(
@@ -12,90 +12,94 @@ public sealed class DeploymentFindingTests
         "type: Recreate"
     );
 
-    private static Finding[] Of(SystemBuilder system, string rule) => [.. system.Analyse().Findings.Where(f => f.RuleId == rule)];
+    private static Finding[] GetFindings(SystemBuilder system, string rule) =>
+        [.. system.Analyze().Findings.Where(f => f.RuleId == rule)];
 
-    private static SystemBuilder Updated(UpdateStyle style, Evidence? at, int instances = 3) =>
+    private static SystemBuilder CreateSystemWithUpdateStyle(UpdateStyle style, Evidence? at, int instances = 3) =>
         new SystemBuilder()
-            .Component(Made("api") with { Instances = Count.Exactly(instances), Update = style, UpdateAt = at })
-            .Entry("api");
+            .AddComponent(CreateComponent("api") with { Instances = Count.FromExact(instances), Update = style, UpdateAt = at })
+            .AddEntryPoint("api");
 
     [Fact]
-    public void All_instances_replaced_at_once_are_told_with_the_line_that_asks_for_it()
+    public void Replacing_all_instances_at_once_is_reported_at_the_line_that_configures_it()
     {
-        var finding = Assert.Single(Of(Updated(UpdateStyle.AllAtOnce, Recreate), "SPOF7007"));
+        var finding = Assert.Single(GetFindings(CreateSystemWithUpdateStyle(UpdateStyle.AllAtOnce, Recreate), "SPOF7007"));
         Assert.Equal((FindingLevel.Warning, Recreate), (finding.Level, finding.Chain[^1]));
         Assert.Equal(["entry:api"], finding.Stops);
     }
 
     [Fact]
-    public void A_rolling_update_a_default_and_a_single_instance_are_none()
+    public void A_rolling_update_a_default_and_a_single_instance_are_not_reported()
     {
-        Assert.Empty(Of(Updated(UpdateStyle.Rolling, Recreate), "SPOF7007"));
-        Assert.Empty(Of(Updated(UpdateStyle.AllAtOnce, null), "SPOF7007"));
-        Assert.Empty(Of(Updated(UpdateStyle.AllAtOnce, Recreate, 1), "SPOF7007"));
+        Assert.Empty(GetFindings(CreateSystemWithUpdateStyle(UpdateStyle.Rolling, Recreate), "SPOF7007"));
+        Assert.Empty(GetFindings(CreateSystemWithUpdateStyle(UpdateStyle.AllAtOnce, null), "SPOF7007"));
+        Assert.Empty(GetFindings(CreateSystemWithUpdateStyle(UpdateStyle.AllAtOnce, Recreate, 1), "SPOF7007"));
     }
 
     [Theory]
     [InlineData(1, "Run two instances")]
     [InlineData(3, "Set 'maxUnavailable: 1'")]
-    public void A_budget_that_blocks_every_drain_is_a_note_with_its_line(int instances, string fix)
+    public void A_PodDisruptionBudget_that_blocks_every_drain_is_a_note_with_its_line(int instances, string fix)
     {
         var budget = Recreate with { Text = "minAvailable: 100%" };
         var system = new SystemBuilder()
-            .Component(Made("api") with { Instances = Count.Exactly(instances), DrainBlockedBy = budget })
-            .Entry("api");
+            .AddComponent(CreateComponent("api") with { Instances = Count.FromExact(instances), DrainBlockedBy = budget })
+            .AddEntryPoint("api");
 
-        var finding = Assert.Single(Of(system, "SPOF7008"));
+        var finding = Assert.Single(GetFindings(system, "SPOF7008"));
         Assert.Equal((FindingLevel.Note, budget), (finding.Level, finding.Chain[^1]));
         Assert.Contains("'api' (minAvailable: 100%) allows no eviction", finding.Message, StringComparison.Ordinal);
         Assert.StartsWith(fix, finding.Fix, StringComparison.Ordinal);
         Assert.Empty(finding.Stops);
     }
 
-    private static SystemBuilder Starting(Phase phase, Strength strength = Strength.Hard) =>
+    private static SystemBuilder CreateDependencyCycle(
+        UsagePhases phase,
+        DependencyStrength strength = DependencyStrength.Hard
+    ) =>
         new SystemBuilder()
-            .Component("a", 2)
-            .Component("b", 2)
-            .Component("c", 2)
-            .Needs("a", "b", phase: phase)
-            .Needs("b", "a", strength, phase: phase)
-            .Needs("c", "a", phase: phase)
-            .Entry("c");
+            .AddComponent("a", 2)
+            .AddComponent("b", 2)
+            .AddComponent("c", 2)
+            .AddDependency("a", "b", phase: phase)
+            .AddDependency("b", "a", strength, phase: phase)
+            .AddDependency("c", "a", phase: phase)
+            .AddEntryPoint("c");
 
     [Fact]
-    public void Components_that_need_each_other_to_start_are_one_finding_without_those_that_only_wait()
+    public void A_startup_cycle_is_one_finding_without_the_components_that_only_wait_for_it()
     {
-        var finding = Assert.Single(Of(Starting(Phase.Startup), "SPOF7050"));
+        var finding = Assert.Single(GetFindings(CreateDependencyCycle(UsagePhases.Startup), "SPOF7050"));
         Assert.Equal(["a", "b"], finding.Nodes);
         Assert.Equal(["entry:c"], finding.Stops);
-        Assert.Equal([Mode.Start], finding.Modes);
+        Assert.Equal([OperationMode.Start], finding.Modes);
     }
 
     [Theory]
-    [InlineData(Phase.Request, Strength.Hard)]
-    [InlineData(Phase.Startup, Strength.Soft)]
-    [InlineData(Phase.Startup, Strength.Unknown)]
-    public void A_cycle_of_requests_or_one_that_a_start_survives_is_none(Phase phase, Strength strength) =>
-        Assert.Empty(Of(Starting(phase, strength), "SPOF7050"));
+    [InlineData(UsagePhases.Request, DependencyStrength.Hard)]
+    [InlineData(UsagePhases.Startup, DependencyStrength.Soft)]
+    [InlineData(UsagePhases.Startup, DependencyStrength.Unknown)]
+    public void A_request_cycle_or_a_soft_startup_cycle_is_not_reported(UsagePhases phase, DependencyStrength strength) =>
+        Assert.Empty(GetFindings(CreateDependencyCycle(phase, strength), "SPOF7050"));
 
     [Fact]
-    public void A_second_provider_that_starts_alone_breaks_the_cycle()
+    public void A_second_provider_that_starts_independently_breaks_the_cycle()
     {
         var system = new SystemBuilder()
-            .Component("a")
-            .Component("b")
-            .Component("other")
-            .Needs("b", "a", phase: Phase.Startup)
-            .Depends(
+            .AddComponent("a")
+            .AddComponent("b")
+            .AddComponent("other")
+            .AddDependency("b", "a", phase: UsagePhases.Startup)
+            .AddDependencyRecord(
                 new Dependency
                 {
                     From = "a",
                     Targets = ["b", "other"],
-                    Strength = Strength.Hard,
-                    Phase = Phase.Startup,
+                    Strength = DependencyStrength.Hard,
+                    Phase = UsagePhases.Startup,
                 }
             )
-            .Entry("a");
-        Assert.Empty(Of(system, "SPOF7050"));
+            .AddEntryPoint("a");
+        Assert.Empty(GetFindings(system, "SPOF7050"));
     }
 }

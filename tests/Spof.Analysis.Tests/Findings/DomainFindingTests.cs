@@ -6,13 +6,13 @@ namespace Spof.Analysis.Tests.Findings;
 public sealed class DomainFindingTests
 {
     [Fact]
-    public void A_host_that_takes_all_instances_is_told()
+    public void A_host_that_runs_all_instances_is_reported()
     {
         var finding = new SystemBuilder()
-            .Domain(DomainKind.Host, "h1")
-            .Component("web", 2, placements: In(DomainKind.Host, ("h1", 2)))
-            .Entry("web")
-            .Analyse()
+            .AddDomain(FailureDomainKind.Host, "h1")
+            .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+            .AddEntryPoint("web")
+            .Analyze()
             .Findings.Single();
         Assert.Equal(
             ("SPOF7003", FindingLevel.Warning, FailureClass.Host),
@@ -26,45 +26,45 @@ public sealed class DomainFindingTests
     }
 
     [Fact]
-    public void A_host_whose_only_victim_is_a_single_instance_is_said_already() =>
+    public void A_host_that_affects_only_a_single_instance_is_not_reported_again() =>
         Assert.Equal(
             ["SPOF7001"],
             new SystemBuilder()
-                .Domain(DomainKind.Host, "h1")
-                .Component("web", placements: In(DomainKind.Host, ("h1", 1)))
-                .Entry("web")
-                .Analyse()
+                .AddDomain(FailureDomainKind.Host, "h1")
+                .AddComponent("web", placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1)))
+                .AddEntryPoint("web")
+                .Analyze()
                 .Findings.Select(f => f.RuleId)
         );
 
     [Fact]
-    public void A_host_that_also_takes_a_redundant_component_is_told_beside_the_single_instance()
+    public void A_host_that_also_takes_down_a_redundant_component_is_reported_with_the_single_instance()
     {
         var findings = new SystemBuilder()
-            .Domain(DomainKind.Host, "h1")
-            .Component("web", 2, placements: In(DomainKind.Host, ("h1", 2)))
-            .Component("db", placements: In(DomainKind.Host, ("h1", 1)))
-            .Needs("web", "db")
-            .Entry("web")
-            .Analyse()
+            .AddDomain(FailureDomainKind.Host, "h1")
+            .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+            .AddComponent("db", placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1)))
+            .AddDependency("web", "db")
+            .AddEntryPoint("web")
+            .Analyze()
             .Findings;
         Assert.Equal(["SPOF7001", "SPOF7003"], findings.Select(f => f.RuleId));
     }
 
     [Fact]
-    public void A_told_host_tells_all_that_it_stops_also_what_a_single_point_in_it_stops()
+    public void A_host_finding_lists_all_outages_including_those_of_its_single_points_of_failure()
     {
         var findings = new SystemBuilder()
-            .Domain(DomainKind.Host, "h1")
-            .Component("web", 2, placements: In(DomainKind.Host, ("h1", 2)))
-            .Component("db", placements: In(DomainKind.Host, ("h1", 1)))
-            .Component("orders", 2)
-            .Component("help", 2)
-            .Needs("orders", "db")
-            .Entry("web")
-            .Entry("orders")
-            .Entry("help")
-            .Analyse()
+            .AddDomain(FailureDomainKind.Host, "h1")
+            .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+            .AddComponent("db", placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1)))
+            .AddComponent("orders", 2)
+            .AddComponent("help", 2)
+            .AddDependency("orders", "db")
+            .AddEntryPoint("web")
+            .AddEntryPoint("orders")
+            .AddEntryPoint("help")
+            .Analyze()
             .Findings;
 
         var host = findings.Single(f => f.RuleId == "SPOF7003" && f.NodeId == "domain:host/h1");
@@ -79,99 +79,110 @@ public sealed class DomainFindingTests
     }
 
     [Fact]
-    public void A_pair_tells_all_that_it_stops_also_what_one_of_the_two_stops_alone()
+    public void A_double_failure_lists_all_outages_including_those_of_either_failure_alone()
     {
         var pair = new SystemBuilder()
-            .Component("web", 3)
-            .Component("pay", 3)
-            .Component("help", 3)
-            .Component("a")
-            .Component("b")
-            .NeedsOf(1, "web", "a", "b")
-            .Needs("pay", "a")
-            .Entry("web")
-            .Entry("pay")
-            .Entry("help")
-            .Analyse()
+            .AddComponent("web", 3)
+            .AddComponent("pay", 3)
+            .AddComponent("help", 3)
+            .AddComponent("a")
+            .AddComponent("b")
+            .AddAlternatives(1, "web", "a", "b")
+            .AddDependency("pay", "a")
+            .AddEntryPoint("web")
+            .AddEntryPoint("pay")
+            .AddEntryPoint("help")
+            .Analyze()
             .Findings.Single(f => f.RuleId == "SPOF7002");
         Assert.Equal(["entry:pay", "entry:web"], pair.Stops.Order(StringComparer.Ordinal));
         Assert.Equal(["entry:help"], pair.Survives);
     }
 
     [Fact]
-    public void The_chain_of_a_domain_shows_what_falls_with_it_first_what_decides()
+    public void The_evidence_of_a_domain_lists_the_affected_components_with_the_decisive_one_first()
     {
         static Placement At(string name, int instances, string domain = "a") =>
-            In(DomainKind.Zone, (domain, instances)) with
+            CreatePlacement(FailureDomainKind.Zone, (domain, instances)) with
             {
                 Evidence = [new Evidence(EvidenceLayer.Manifest, new SourcePosition(name + ".yaml", 1), name)],
             };
         var finding = new SystemBuilder()
-            .Domain(DomainKind.Zone, "a")
-            .Domain(DomainKind.Zone, "b")
-            .Component("web", 2, placements: In(DomainKind.Zone, ("a", 1), ("b", 1)) with { Evidence = At("web", 1).Evidence })
-            .Component("aside", placements: At("aside", 1))
-            .Component("cache", 2, placements: At("cache", 2))
-            .Component("store", 2, placements: At("store", 2))
-            .Needs("web", "store")
-            .Needs("store", "cache")
-            .Entry("web")
-            .Analyse()
+            .AddDomain(FailureDomainKind.Zone, "a")
+            .AddDomain(FailureDomainKind.Zone, "b")
+            .AddComponent(
+                "web",
+                2,
+                placements: CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1)) with
+                {
+                    Evidence = At("web", 1).Evidence,
+                }
+            )
+            .AddComponent("aside", placements: At("aside", 1))
+            .AddComponent("cache", 2, placements: At("cache", 2))
+            .AddComponent("store", 2, placements: At("store", 2))
+            .AddDependency("web", "store")
+            .AddDependency("store", "cache")
+            .AddEntryPoint("web")
+            .Analyze()
             .Findings.Single(f => f.NodeId == "domain:zone/a");
 
         Assert.Equal([finding.Witness[0], finding.Witness[0] == "store" ? "cache" : "store"], finding.Chain.Select(e => e.Text));
     }
 
     [Fact]
-    public void An_unnamed_zone_is_no_question_where_an_unnamed_host_certainly_stops_the_same()
+    public void An_unnamed_zone_is_not_reported_if_an_unnamed_host_certainly_causes_the_same_outage()
     {
         Placement[] open =
         [
-            new() { Kind = DomainKind.Host, Together = Count.Exactly(2) },
-            new() { Kind = DomainKind.Zone, Together = Count.Between(1, 2, "not constrained") },
+            new() { Kind = FailureDomainKind.Host, Together = Count.FromExact(2) },
+            new() { Kind = FailureDomainKind.Zone, Together = Count.FromRange(1, 2, "not constrained") },
         ];
         Assert.Equal(
             ["SPOF7003"],
-            new SystemBuilder().Component("web", 2, placements: open).Entry("web").Analyse().Findings.Select(f => f.RuleId)
+            new SystemBuilder()
+                .AddComponent("web", 2, placements: open)
+                .AddEntryPoint("web")
+                .Analyze()
+                .Findings.Select(f => f.RuleId)
         );
 
-        Placement[] named = [In(DomainKind.Host, ("h1", 2)), open[1]];
+        Placement[] named = [CreatePlacement(FailureDomainKind.Host, ("h1", 2)), open[1]];
         Assert.Equal(
             ["domain:host/h1"],
             new SystemBuilder()
-                .Domain(DomainKind.Host, "h1")
-                .Component("web", 2, placements: named)
-                .Entry("web")
-                .Analyse()
+                .AddDomain(FailureDomainKind.Host, "h1")
+                .AddComponent("web", 2, placements: named)
+                .AddEntryPoint("web")
+                .Analyze()
                 .Findings.Select(f => f.NodeId)
         );
     }
 
     [Fact]
-    public void Two_alternatives_on_one_host_are_lost_together() =>
+    public void Two_alternatives_on_one_host_fail_together() =>
         Assert.Contains(
             new SystemBuilder()
-                .Domain(DomainKind.Host, "h1")
-                .Component("web", 3)
-                .Component("a", placements: In(DomainKind.Host, ("h1", 1)))
-                .Component("b", placements: In(DomainKind.Host, ("h1", 1)))
-                .NeedsOf(1, "web", "a", "b")
-                .Entry("web")
-                .Analyse()
+                .AddDomain(FailureDomainKind.Host, "h1")
+                .AddComponent("web", 3)
+                .AddComponent("a", placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1)))
+                .AddComponent("b", placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1)))
+                .AddAlternatives(1, "web", "a", "b")
+                .AddEntryPoint("web")
+                .Analyze()
                 .Findings,
             f => f.RuleId == "SPOF7003" && f.NodeId == "domain:host/h1"
         );
 
     [Fact]
-    public void Host_zone_and_region_are_told_apart_because_their_remedies_differ()
+    public void Host_zone_and_region_are_reported_separately_because_their_fixes_differ()
     {
         var findings = new SystemBuilder()
-            .Domain(DomainKind.Region, "eu")
-            .Domain(DomainKind.Zone, "a", "domain:region/eu")
-            .Domain(DomainKind.Host, "h1", "domain:zone/a")
-            .Component("web", 2, placements: In(DomainKind.Host, ("h1", 2)))
-            .Entry("web")
-            .Analyse()
+            .AddDomain(FailureDomainKind.Region, "eu")
+            .AddDomain(FailureDomainKind.Zone, "a", "domain:region/eu")
+            .AddDomain(FailureDomainKind.Host, "h1", "domain:zone/a")
+            .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+            .AddEntryPoint("web")
+            .Analyze()
             .Findings;
         Assert.Equal(
             [("SPOF7003", FindingLevel.Warning), ("SPOF7004", FindingLevel.Warning), ("SPOF7005", FindingLevel.Note)],
@@ -180,14 +191,22 @@ public sealed class DomainFindingTests
     }
 
     [Fact]
-    public void Unconstrained_instances_give_one_note_a_component_for_all_kinds_of_domain()
+    public void Unconstrained_instances_give_one_note_per_component_for_all_domain_kinds()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3, placements: [Together(DomainKind.Host, 1, null), Together(DomainKind.Zone, 1, null)])
-            .Entry("web", 0)
-            .Analyse()
+            .AddComponent(
+                "web",
+                3,
+                placements:
+                [
+                    CreateUnnamedPlacement(FailureDomainKind.Host, 1, null),
+                    CreateUnnamedPlacement(FailureDomainKind.Zone, 1, null),
+                ]
+            )
+            .AddEntryPoint("web", 0)
+            .Analyze()
             .Findings.Single();
-        Assert.Equal(("SPOF7003", FindingLevel.Note, Verdict.Possible), (finding.RuleId, finding.Level, finding.Verdict));
+        Assert.Equal(("SPOF7003", FindingLevel.Note, OutageCertainty.Possible), (finding.RuleId, finding.Level, finding.Verdict));
         Assert.StartsWith(
             "No rule keeps the instances of 'web' from sharing a host or zone. If that host fails, the service may be down.",
             finding.Message
@@ -198,52 +217,66 @@ public sealed class DomainFindingTests
     public void Instances_spread_over_hosts_but_not_over_zones_give_a_note_about_zones()
     {
         var finding = new SystemBuilder()
-            .Component("web", 2, placements: [Together(DomainKind.Host, 1, 1), Together(DomainKind.Zone, 1, null)])
-            .Entry("web")
-            .Analyse()
+            .AddComponent(
+                "web",
+                2,
+                placements:
+                [
+                    CreateUnnamedPlacement(FailureDomainKind.Host, 1, 1),
+                    CreateUnnamedPlacement(FailureDomainKind.Zone, 1, null),
+                ]
+            )
+            .AddEntryPoint("web")
+            .Analyze()
             .Findings.Single();
         Assert.Equal(("SPOF7004", FindingLevel.Note), (finding.RuleId, finding.Level));
     }
 
     [Fact]
-    public void A_zone_without_a_name_that_must_hold_a_majority_is_a_warning()
+    public void An_unnamed_zone_that_must_hold_a_majority_is_a_warning()
     {
         var finding = new SystemBuilder()
-            .Component("etcd", 3, 2, style: ReplicationStyle.Quorum, placements: Together(DomainKind.Zone, 2, 3))
-            .Entry("etcd")
-            .Analyse()
+            .AddComponent(
+                "etcd",
+                3,
+                2,
+                style: ReplicationStyle.Quorum,
+                placements: CreateUnnamedPlacement(FailureDomainKind.Zone, 2, 3)
+            )
+            .AddEntryPoint("etcd")
+            .Analyze()
             .Findings.Single();
         Assert.Equal(("SPOF7004", FindingLevel.Warning), (finding.RuleId, finding.Level));
         Assert.StartsWith("One zone holds 2 of 3 instances of 'etcd'. If that zone fails, the service is down.", finding.Message);
     }
 
     [Fact]
-    public void The_zone_of_a_primary_that_is_a_single_point_of_failure_is_said_already() =>
+    public void The_zone_of_a_primary_that_is_a_single_point_of_failure_is_not_reported_again() =>
         Assert.DoesNotContain(
             new SystemBuilder()
-                .Component(
+                .AddComponent(
                     "db",
                     2,
                     style: ReplicationStyle.PrimaryReplica,
                     failover: FailoverKind.None,
-                    placements: In(DomainKind.Zone, ("a", 1), ("b", 1))
+                    placements: CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1))
                 )
-                .Entry("db")
-                .Analyse()
+                .AddEntryPoint("db")
+                .Analyze()
                 .Findings,
             f => f.RuleId == "SPOF7004"
         );
 
     [Fact]
-    public void The_chain_lists_what_falls_with_the_domain_and_the_stopped_entry_point_needs_and_nothing_else()
+    public void The_evidence_of_a_domain_lists_only_affected_components_that_the_entry_point_requires()
     {
         static Component OnH1(string name, int instances = 2) =>
-            Made(name) with
+            CreateComponent(name) with
             {
-                Instances = Count.Exactly(instances),
+                Instances = Count.FromExact(instances),
                 Placements =
                 [
-                    In(DomainKind.Host, ("h1", instances)) with
+                    CreatePlacement(FailureDomainKind.Host, ("h1", instances)) with
                     {
                         Evidence =
                         [
@@ -254,30 +287,30 @@ public sealed class DomainFindingTests
             };
 
         var finding = new SystemBuilder()
-            .Domain(DomainKind.Host, "h1")
-            .Component(OnH1("web"))
-            .Component(OnH1("a", 1))
-            .Component(OnH1("b", 1))
-            .Component(OnH1("cache"))
-            .Component(OnH1("reports"))
-            .NeedsOf(1, "web", "a", "b")
-            .Needs("web", "cache", Strength.Soft)
-            .Needs("reports", "web")
-            .Entry("web")
-            .Analyse()
+            .AddDomain(FailureDomainKind.Host, "h1")
+            .AddComponent(OnH1("web"))
+            .AddComponent(OnH1("a", 1))
+            .AddComponent(OnH1("b", 1))
+            .AddComponent(OnH1("cache"))
+            .AddComponent(OnH1("reports"))
+            .AddAlternatives(1, "web", "a", "b")
+            .AddDependency("web", "cache", DependencyStrength.Soft)
+            .AddDependency("reports", "web")
+            .AddEntryPoint("web")
+            .Analyze()
             .Findings.Single(f => f.RuleId == "SPOF7003");
         Assert.Equal(["deploy/web.yaml", "deploy/a.yaml", "deploy/b.yaml"], finding.Chain.Select(e => e.At.Path));
     }
 
     [Fact]
-    public void A_Compose_project_is_not_told_to_spread_over_hosts_that_it_cannot_have()
+    public void A_Compose_project_is_not_advised_to_spread_over_hosts()
     {
         static string FixIn(TargetKind kind, int instances = 2) =>
             new SystemBuilder { Kind = kind }
-                .Domain(DomainKind.Host, "h1")
-                .Component("web", instances, placements: In(DomainKind.Host, ("h1", instances)))
-                .Entry("web")
-                .Analyse()
+                .AddDomain(FailureDomainKind.Host, "h1")
+                .AddComponent("web", instances, placements: CreatePlacement(FailureDomainKind.Host, ("h1", instances)))
+                .AddEntryPoint("web")
+                .Analyze()
                 .Findings.Single()
                 .Fix;
         Assert.Contains("anti-affinity", FixIn(TargetKind.Kubernetes));
@@ -293,9 +326,9 @@ public sealed class DomainFindingTests
         Assert.Equal(
             FindingLevel.Note,
             new SystemBuilder()
-                .Component("web", 2, placements: In(DomainKind.Zone, ("a", 2)))
-                .Entry("web", 2)
-                .Analyse()
+                .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Zone, ("a", 2)))
+                .AddEntryPoint("web", 2)
+                .Analyze()
                 .Findings.Single()
                 .Level
         );

@@ -12,7 +12,7 @@ public sealed class MessageTests
     [InlineData(40, 2)]
     [InlineData(63, 1)]
     [InlineData(150, 0)]
-    public void Long_names_are_counted_so_that_the_action_is_kept(int nameLength, int named)
+    public void Long_names_are_replaced_by_a_count_so_that_the_action_is_kept(int nameLength, int named)
     {
         string[] callers = [.. Enumerable.Range(0, 7).Select(i => $"web{i}".PadRight(nameLength, 'x'))];
 
@@ -66,12 +66,12 @@ public sealed class MessageTests
 
     private static Finding Analyze(string database, params string[] callers)
     {
-        var system = new SystemBuilder().Component(database, kind: ComponentKind.Database);
+        var system = new SystemBuilder().AddComponent(database, kind: ComponentKind.Database);
         foreach (var caller in callers)
         {
-            system.Component(caller, 3).Needs(caller, database).Entry(caller);
+            system.AddComponent(caller, 3).AddDependency(caller, database).AddEntryPoint(caller);
         }
 
-        return Assert.Single(system.Analyse().Findings);
+        return Assert.Single(system.Analyze().Findings);
     }
 }

@@ -6,15 +6,15 @@ namespace Spof.Analysis.Tests.Findings;
 public sealed class PairFindingTests
 {
     [Fact]
-    public void Two_third_parties_are_a_weak_pair()
+    public void Two_third_parties_are_a_double_failure()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3)
-            .ThirdParty("a.example.com")
-            .ThirdParty("b.example.com")
-            .NeedsOf(1, "web", "host:a.example.com", "host:b.example.com")
-            .Entry("web", 0)
-            .Analyse()
+            .AddComponent("web", 3)
+            .AddThirdParty("a.example.com")
+            .AddThirdParty("b.example.com")
+            .AddAlternatives(1, "web", "host:a.example.com", "host:b.example.com")
+            .AddEntryPoint("web", 0)
+            .Analyze()
             .Findings.Single();
         Assert.Equal(
             ("SPOF7002", FindingLevel.Warning, FailureClass.ThirdParty),
@@ -26,34 +26,42 @@ public sealed class PairFindingTests
     }
 
     [Fact]
-    public void Only_tier_0_makes_a_pair_a_warning() =>
-        Assert.Equal(FindingLevel.Note, Alternatives(1).Analyse().Findings.Single().Level);
+    public void A_double_failure_is_a_warning_only_for_tier_0() =>
+        Assert.Equal(FindingLevel.Note, CreateAlternatives(1).Analyze().Findings.Single().Level);
 
     [Fact]
-    public void Two_single_instances_that_nothing_keeps_apart_are_a_weak_pair() =>
-        Assert.Equal("SPOF7002", Alternatives(0).Analyse().Findings.Single().RuleId);
+    public void Two_single_instances_without_placement_constraints_are_a_double_failure() =>
+        Assert.Equal("SPOF7002", CreateAlternatives(0).Analyze().Findings.Single().RuleId);
 
     [Fact]
-    public void Two_single_instances_on_different_hosts_are_kept_apart() =>
-        Assert.Empty(Alternatives(0, In(DomainKind.Host, ("h1", 1)), In(DomainKind.Host, ("h2", 1))).Analyse().Findings);
+    public void Two_single_instances_on_different_hosts_are_not_a_double_failure() =>
+        Assert.Empty(
+            CreateAlternatives(
+                    0,
+                    CreatePlacement(FailureDomainKind.Host, ("h1", 1)),
+                    CreatePlacement(FailureDomainKind.Host, ("h2", 1))
+                )
+                .Analyze()
+                .Findings
+        );
 
     [Fact]
-    public void Two_instances_of_one_component_are_no_finding_but_stay_in_the_cut_sets()
+    public void Two_instances_of_one_component_are_not_reported_but_stay_in_the_cut_sets()
     {
-        var assessment = new SystemBuilder().Component("web", 2).Entry("web", 0).Analyse();
+        var assessment = new SystemBuilder().AddComponent("web", 2).AddEntryPoint("web", 0).Analyze();
         Assert.Empty(assessment.Findings);
         Assert.Equal(2, assessment.Targets[0].EntryPoints[0].CutSets.Single().Order);
     }
 
     [Fact]
-    public void Copies_of_a_store_that_a_person_must_fail_over_are_a_weak_pair_for_reads()
+    public void Replicas_with_manual_failover_are_a_double_failure_for_reads()
     {
         var finding = new SystemBuilder()
-            .Component("db", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Manual)
-            .Entry("db", 0)
-            .Analyse()
+            .AddComponent("db", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Manual)
+            .AddEntryPoint("db", 0)
+            .Analyze()
             .Findings.Single(f => f.RuleId == "SPOF7002");
-        Assert.Equal([Mode.Read], finding.Modes);
+        Assert.Equal([OperationMode.Read], finding.Modes);
         Assert.StartsWith(
             "'db' does not survive the failure of two instances. If both fail, the service is down. ",
             finding.Message
@@ -62,43 +70,43 @@ public sealed class PairFindingTests
     }
 
     [Fact]
-    public void A_third_party_with_an_instance_is_no_plausible_pair() =>
+    public void A_third_party_and_an_instance_are_not_a_plausible_double_failure() =>
         Assert.Empty(
             new SystemBuilder()
-                .Component("web", 3)
-                .Component("own")
-                .ThirdParty("a.example.com")
-                .NeedsOf(1, "web", "own", "host:a.example.com")
-                .Entry("web", 0)
-                .Analyse()
+                .AddComponent("web", 3)
+                .AddComponent("own")
+                .AddThirdParty("a.example.com")
+                .AddAlternatives(1, "web", "own", "host:a.example.com")
+                .AddEntryPoint("web", 0)
+                .Analyze()
                 .Findings
         );
 
     [Fact]
-    public void A_possible_pair_is_no_finding() =>
+    public void A_double_failure_that_is_only_possible_is_not_reported() =>
         Assert.Empty(
             new SystemBuilder()
-                .Component("web", 3)
-                .Component("a")
-                .Component("b")
-                .Depends(
+                .AddComponent("web", 3)
+                .AddComponent("a")
+                .AddComponent("b")
+                .AddDependencyRecord(
                     new Dependency
                     {
                         From = "web",
                         Targets = ["a", "b"],
-                        Strength = Strength.Unknown,
+                        Strength = DependencyStrength.Unknown,
                     }
                 )
-                .Entry("web", 0)
-                .Analyse()
+                .AddEntryPoint("web", 0)
+                .Analyze()
                 .Findings
         );
 
-    private static SystemBuilder Alternatives(int tier, Placement? first = null, Placement? second = null) =>
+    private static SystemBuilder CreateAlternatives(int tier, Placement? first = null, Placement? second = null) =>
         new SystemBuilder()
-            .Component("web", 3)
-            .Component("a", placements: first is null ? [] : [first])
-            .Component("b", placements: second is null ? [] : [second])
-            .NeedsOf(1, "web", "a", "b")
-            .Entry("web", tier);
+            .AddComponent("web", 3)
+            .AddComponent("a", placements: first is null ? [] : [first])
+            .AddComponent("b", placements: second is null ? [] : [second])
+            .AddAlternatives(1, "web", "a", "b")
+            .AddEntryPoint("web", tier);
 }

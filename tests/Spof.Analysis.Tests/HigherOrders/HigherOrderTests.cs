@@ -9,41 +9,50 @@ public sealed class HigherOrderTests
     private const int Systems = 400;
 
     [Fact]
-    public void Sets_of_up_to_four_losses_equal_those_of_the_definition()
+    public void Cut_sets_up_to_order_four_match_the_reference_model()
     {
         var found = new int[MaxOrder + 1];
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
-            var definition = new DownByDefinition(target);
-            var answers = Analyse(target, MaxOrder);
+            var definition = new ReferenceFailureModel(target);
+            var answers = Analyze(target, MaxOrder);
             foreach (var answer in answers.HigherOrders)
             {
                 var entryPoint = target.EntryPoints.Single(e => e.Id == answer.EntryPointId);
-                var expected = Minimal(definition, entryPoint, answer.Mode);
+                var expected = FindMinimalCutSets(definition, entryPoint, answer.Mode);
                 var where = $"seed {seed}, {answer.EntryPointId}, {answer.Mode}: ";
                 Assert.Null(answer.WhyNotComputed);
                 Assert.Equal(
-                    where + string.Join(' ', Enumerable.Range(1, MaxOrder).Select(o => expected.Count(s => Order(s) == o))),
+                    where + string.Join(' ', Enumerable.Range(1, MaxOrder).Select(o => expected.Count(s => GetOrder(s) == o))),
                     where + string.Join(' ', answer.Counts.Select(c => c.Sets))
                 );
                 Assert.Equal(
                     where
                         + string.Join(
                             "; ",
-                            expected.Where(s => Order(s) > 2).Select(BruteForce.Name).Order(StringComparer.Ordinal)
+                            expected
+                                .Where(s => GetOrder(s) > 2)
+                                .Select(BruteForceCutSetSolver.FormatEvents)
+                                .Order(StringComparer.Ordinal)
                         ),
-                    where + string.Join("; ", answer.CutSets.Select(c => BruteForce.Name(c.Events)).Order(StringComparer.Ordinal))
+                    where
+                        + string.Join(
+                            "; ",
+                            answer
+                                .CutSets.Select(c => BruteForceCutSetSolver.FormatEvents(c.Events))
+                                .Order(StringComparer.Ordinal)
+                        )
                 );
-                expected.ForEach(s => found[Order(s)]++);
+                expected.ForEach(s => found[GetOrder(s)]++);
 
-                // The families of order 2 count the same.
+                // The order-2 families must give the same counts.
                 var families = answers
                     .EntryPoints.Single(a => a.EntryPointId == answer.EntryPointId && a.Mode == answer.Mode)
                     .CutSets;
                 Assert.Equal(
                     families.Count(c =>
-                        c is { Order: 2, Verdict: Verdict.Certain } && c.Events[0].Class <= FailureClass.ThirdParty
+                        c is { Order: 2, Verdict: OutageCertainty.Certain } && c.Events[0].Class <= FailureClass.ThirdParty
                     ),
                     (int)answer.Counts[1].Sets
                 );
@@ -54,12 +63,12 @@ public sealed class HigherOrderTests
     }
 
     [Fact]
-    public void Every_witness_leads_from_a_lost_component_to_the_entry_point()
+    public void Every_witness_leads_from_a_failed_component_to_the_entry_point()
     {
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
-            foreach (var answer in Analyse(target, MaxOrder).HigherOrders)
+            foreach (var answer in Analyze(target, MaxOrder).HigherOrders)
             {
                 foreach (var cut in answer.CutSets)
                 {
@@ -79,21 +88,21 @@ public sealed class HigherOrderTests
     [Fact]
     public void All_sets_are_counted_and_the_first_hundred_are_listed()
     {
-        var system = new SystemBuilder().Component("api").Entry("api");
+        var system = new SystemBuilder().AddComponent("api").AddEntryPoint("api");
         string[] providers = [.. Enumerable.Range(0, 4).Select(i => $"provider-{i}")];
         foreach (var provider in providers)
         {
-            system.Component(provider);
+            system.AddComponent(provider);
             for (var i = 0; i < 5; i++)
             {
-                system.ThirdParty($"{i}.{provider}").Needs(provider, $"host:{i}.{provider}");
+                system.AddThirdParty($"{i}.{provider}").AddDependency(provider, $"host:{i}.{provider}");
             }
         }
 
-        system.NeedsOf(1, "api", providers);
-        var answer = system.Analyse(maxOrder: 4).Targets[0].HigherOrders[0];
+        system.AddAlternatives(1, "api", providers);
+        var answer = system.Analyze(maxOrder: 4).Targets[0].HigherOrders[0];
 
-        // One of six things stops a provider: itself, or one of the five that it needs.
+        // A provider has six causes of failure: itself and its five dependencies.
         Assert.Equal(
             [new CutSetCount(1, 1), new CutSetCount(2, 0), new CutSetCount(3, 0), new CutSetCount(4, 6 * 6 * 6 * 6)],
             answer.Counts.AsEnumerable()
@@ -102,12 +111,12 @@ public sealed class HigherOrderTests
     }
 
     [Fact]
-    public void Nothing_is_asked_beyond_pairs_by_default() =>
-        Assert.Empty(OracleTests.Analyse(RandomSystems.Create(1)).HigherOrders);
+    public void Cut_sets_above_order_two_are_not_computed_by_default() =>
+        Assert.Empty(OracleTests.Analyze(RandomSystems.Create(1)).HigherOrders);
 
-    private static TargetAssessment Analyse(DeploymentTarget target, int maxOrder) =>
+    private static TargetAssessment Analyze(DeploymentTarget target, int maxOrder) =>
         SystemAnalyzer
-            .Analyse(
+            .Analyze(
                 new SystemModel
                 {
                     Name = "s",
@@ -117,21 +126,25 @@ public sealed class HigherOrderTests
                 new AnalysisOptions
                 {
                     MaxOrder = maxOrder,
-                    Availability = false,
-                    Advice = false,
+                    ShouldEstimateAvailability = false,
+                    ShouldRecommendFixes = false,
                 },
                 CancellationToken.None
             )
             .Targets[0];
 
-    private static int Order(FailureEvent[] set) => set.Sum(e => e.Count);
+    private static int GetOrder(FailureEvent[] set) => set.Sum(e => e.Count);
 
-    /// <summary>Tries all sets, the small ones first, and keeps what holds no smaller one.</summary>
-    private static List<FailureEvent[]> Minimal(DownByDefinition definition, EntryPoint entryPoint, Mode mode)
+    /// <summary>Tries all sets in order of size, and keeps the cut sets that contain no smaller one.</summary>
+    private static List<FailureEvent[]> FindMinimalCutSets(
+        ReferenceFailureModel definition,
+        EntryPoint entryPoint,
+        OperationMode mode
+    )
     {
         var minimal = new List<FailureEvent[]>();
         var sets = new List<FailureEvent[]> { new FailureEvent[0] };
-        var events = Events(definition).ToArray();
+        var events = ListEvents(definition).ToArray();
         for (var order = 1; order <= MaxOrder; order++)
         {
             var next = new Dictionary<string, FailureEvent[]>();
@@ -139,16 +152,19 @@ public sealed class HigherOrderTests
             {
                 foreach (var (lost, most) in events)
                 {
-                    var before = set.FirstOrDefault(e => Same(e, lost));
+                    var before = set.FirstOrDefault(e => IsSameEvent(e, lost));
                     FailureEvent[] larger = [.. set.Where(e => e != before), lost with { Count = (before?.Count ?? 0) + 1 }];
                     if (before?.Count < most || (before is null && most > 0))
                     {
-                        next.TryAdd(BruteForce.Name(larger), larger);
+                        next.TryAdd(BruteForceCutSetSolver.FormatEvents(larger), larger);
                     }
                 }
             }
 
-            sets = [.. next.Values.Where(s => !minimal.Any(m => m.All(e => s.Any(l => Same(l, e) && l.Count >= e.Count))))];
+            sets =
+            [
+                .. next.Values.Where(s => !minimal.Any(m => m.All(e => s.Any(l => IsSameEvent(l, e) && l.Count >= e.Count)))),
+            ];
             minimal.AddRange(sets.Where(s => definition.IsDown(entryPoint, mode, s, favourable: true)).ToArray());
             sets.RemoveAll(minimal.Contains);
         }
@@ -156,9 +172,9 @@ public sealed class HigherOrderTests
         return minimal;
     }
 
-    private static bool Same(FailureEvent a, FailureEvent b) => a.NodeId == b.NodeId && a.Role == b.Role;
+    private static bool IsSameEvent(FailureEvent a, FailureEvent b) => a.NodeId == b.NodeId && a.Role == b.Role;
 
-    private static IEnumerable<(FailureEvent Lost, long Most)> Events(DownByDefinition definition)
+    private static IEnumerable<(FailureEvent Lost, long Most)> ListEvents(ReferenceFailureModel definition)
     {
         foreach (var component in definition.Target.Components.Where(c => c.CanFail))
         {
@@ -168,10 +184,10 @@ public sealed class HigherOrderTests
                 continue;
             }
 
-            var hasPrimary = DownByDefinition.HasPrimary(component);
+            var hasPrimary = ReferenceFailureModel.HasPrimary(component);
             yield return (
                 new FailureEvent(FailureClass.Instance, component.Id),
-                DownByDefinition.Numbers(component, true).N - (hasPrimary ? 1 : 0)
+                ReferenceFailureModel.GetInstanceCounts(component, true).N - (hasPrimary ? 1 : 0)
             );
             if (hasPrimary)
             {

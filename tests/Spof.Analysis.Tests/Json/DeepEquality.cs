@@ -2,7 +2,7 @@ using System.Collections;
 
 namespace Spof.Analysis.Tests.Json;
 
-/// <summary>Compares two values member by member; immutable arrays compare by reference on their own.</summary>
+/// <summary>Compares two values member by member, because immutable arrays compare by reference.</summary>
 internal static class DeepEquality
 {
     public static void AssertSame(object? expected, object? actual) => Compare(expected, actual, "value");

@@ -3,14 +3,14 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.Json;
 
-/// <summary>An assessment in which every member holds something.</summary>
+/// <summary>Creates an assessment in which every member has a value.</summary>
 internal static class FullAssessment
 {
     public static Assessment Create()
     {
         var at = new SourcePosition("deploy/orders-db.yaml", 12, 3);
-        var evidence = new Evidence(EvidenceLayer.Manifest, at, "replicas: 1", Certainty.Resolved);
-        var unknown = new Unknown("replicas", "variable 'n' has no default", at);
+        var evidence = new Evidence(EvidenceLayer.Manifest, at, "replicas: 1", EvidenceCertainty.Resolved);
+        var unknown = new UnknownFact("replicas", "variable 'n' has no default", at);
         var component = new Component
         {
             Id = "k8s:shop/StatefulSet/orders-db",
@@ -19,19 +19,19 @@ internal static class FullAssessment
             Kind = ComponentKind.Database,
             Technology = "PostgreSQL",
             StoreBehind = ComponentKind.Database,
-            Instances = Count.Between(1, 3, "autoscaled"),
-            Required = Count.Exactly(1),
+            Instances = Count.FromRange(1, 3, "autoscaled"),
+            Required = Count.FromExact(1),
             Replication = ReplicationStyle.PrimaryReplica,
             Failover = new Failover(FailoverKind.Automatic, 30.5),
             Placements =
             [
                 new Placement
                 {
-                    Kind = DomainKind.Zone,
+                    Kind = FailureDomainKind.Zone,
                     Shares = [new DomainShare("domain:zone/a", 1)],
                     Evidence = [evidence],
                 },
-                new Placement { Kind = DomainKind.Host, Together = Count.Unknown("not constrained") },
+                new Placement { Kind = FailureDomainKind.Host, Together = Count.CreateUnknown("not constrained") },
             ],
             Resources = new InstanceResources
             {
@@ -63,10 +63,10 @@ internal static class FullAssessment
             From = "k8s:shop/Deployment/web",
             Targets = [component.Id, "host:api.example.com"],
             Needed = 1,
-            Strength = Strength.Hard,
-            Access = Access.Read,
-            Phase = Phase.Startup | Phase.Request,
-            Reaches = Access.Write,
+            Strength = DependencyStrength.Hard,
+            Access = AccessModes.Read,
+            Phase = UsagePhases.Startup | UsagePhases.Request,
+            Reaches = AccessModes.Write,
             Client = new Resilience
             {
                 HasRetry = true,
@@ -99,8 +99,8 @@ internal static class FullAssessment
             Dependencies = [dependency],
             Domains =
             [
-                new Domain("domain:zone/a", DomainKind.Zone, "a", "domain:region/eu", [evidence]),
-                new Domain("domain:region/eu", DomainKind.Region, "eu", null, [evidence]),
+                new FailureDomain("domain:zone/a", FailureDomainKind.Zone, "a", "domain:region/eu", [evidence]),
+                new FailureDomain("domain:region/eu", FailureDomainKind.Region, "eu", null, [evidence]),
             ],
             EntryPoints =
             [
@@ -124,7 +124,7 @@ internal static class FullAssessment
         };
         var cutSet = new CutSet(
             [new FailureEvent(FailureClass.ThirdParty, "host:api.example.com", 2, "primary")],
-            Verdict.Possible,
+            OutageCertainty.Possible,
             ["host:api.example.com", "k8s:shop/Deployment/web"],
             [unknown]
         );
@@ -148,7 +148,10 @@ internal static class FullAssessment
                 ],
                 Inputs = [new InputFile("deploy/orders-db.yaml", "kubernetes")],
                 Gaps = [new Gap(at, "The file is no YAML.", GapKind.Error)],
-                Remarks = [new Remark(new SourcePosition("spof.yml", 4, 5), "'nodes' match 'x' matches nothing", IsError: true)],
+                Remarks =
+                [
+                    new SettingRemark(new SourcePosition("spof.yml", 4, 5), "'nodes' match 'x' matches nothing", IsError: true),
+                ],
                 Assumptions = [new Assumption("ingress-controller", "The ingress controller is redundant.")],
                 Projects =
                 [
@@ -165,7 +168,7 @@ internal static class FullAssessment
                             new CodeDependency
                             {
                                 Id = "code:Orders/OrdersContext",
-                                Technology = Technology.PostgreSql,
+                                Technology = TechnologyIds.PostgreSql,
                                 Name = "OrdersContext",
                                 Address = new CodeAddress
                                 {
@@ -175,7 +178,7 @@ internal static class FullAssessment
                                     UnknownReason = "set elsewhere",
                                     Evidence = [evidence],
                                 },
-                                Strength = Strength.Soft,
+                                Strength = DependencyStrength.Soft,
                                 Evidence = [evidence],
                             },
                         ],
@@ -237,7 +240,7 @@ internal static class FullAssessment
                         new EntryPointAssessment
                         {
                             EntryPointId = "k8s:shop/Ingress/web#/checkout",
-                            Mode = Mode.Write,
+                            Mode = OperationMode.Write,
                             CutSets = [cutSet],
                         },
                     ],
@@ -246,7 +249,7 @@ internal static class FullAssessment
                         new HigherOrderCutSets
                         {
                             EntryPointId = "k8s:shop/Ingress/web#/checkout",
-                            Mode = Mode.Read,
+                            Mode = OperationMode.Read,
                             Counts = [new CutSetCount(1, ulong.MaxValue)],
                             CutSets = [cutSet],
                             WhyNotComputed = "too large",
@@ -257,7 +260,7 @@ internal static class FullAssessment
                         LoadFactor = 0.8m,
                         Groups =
                         [
-                            new GroupLoad
+                            new ComponentLoad
                             {
                                 ComponentId = component.Id,
                                 Instances = 2,
@@ -272,14 +275,14 @@ internal static class FullAssessment
                                         1,
                                         1.2m,
                                         -0.1667m,
-                                        LoadVerdict.Unknown,
+                                        LoadOutcome.Unknown,
                                         "nothing keeps them apart"
                                     ),
                                 ],
-                                Verdict = LoadVerdict.Overloaded,
+                                Verdict = LoadOutcome.Overloaded,
                                 Margin = -0.1667m,
                             },
-                            new GroupLoad
+                            new ComponentLoad
                             {
                                 ComponentId = "k8s:shop/Deployment/web",
                                 Instances = 3,
@@ -288,13 +291,13 @@ internal static class FullAssessment
                         ],
                         Cascades =
                         [
-                            new Cascade(
+                            new CascadingFailure(
                                 new FailureEvent(FailureClass.Instance, component.Id),
-                                Verdict.Certain,
+                                OutageCertainty.Certain,
                                 [new Overload(1, component.Id, 1, 120, 100, ["host:api.example.com"])],
                                 ["checkout"],
                                 ["checkout"],
-                                [Mode.Read],
+                                [OperationMode.Read],
                                 [component.Id]
                             ),
                         ],
@@ -306,7 +309,7 @@ internal static class FullAssessment
                             new EntryPointAvailability
                             {
                                 EntryPointId = "k8s:shop/Ingress/web#/checkout",
-                                Mode = Mode.Write,
+                                Mode = OperationMode.Write,
                                 Percent = 99.5,
                                 LowestPercent = 99.1,
                                 HighestPercent = 99.9,
@@ -336,8 +339,8 @@ internal static class FullAssessment
                         new RequestAssessment
                         {
                             EntryPointId = "k8s:shop/Ingress/web#/checkout",
-                            Most = new CallMultiplication("orders-db", 12, 9, [new CallHop("orders", "orders-db", 9)]),
-                            Late = [new LateAnswer("orders", "shop", 5, "orders-db", 12.5)],
+                            Most = new RetryAmplification("orders-db", 12, 9, [new CallHop("orders", "orders-db", 9)]),
+                            Late = [new TimeoutInversion("orders", "shop", 5, "orders-db", 12.5)],
                             Unlimited = [new CallHop("orders", "ledger", 1)],
                             Hops = 4,
                             HopsTimed = 3,
@@ -347,9 +350,9 @@ internal static class FullAssessment
                     ],
                     JointLosses =
                     [
-                        new JointLoss
+                        new CommonCauseFailure
                         {
-                            Cause = JointCause.BadDeployment,
+                            Cause = CommonFailureCause.BadDeployment,
                             NodeId = "image:shop/orders:1",
                             Name = "shop/orders:1",
                             TakesDown = ["code:Orders.Api"],
@@ -361,8 +364,8 @@ internal static class FullAssessment
                     ],
                     LeftOut =
                     [
-                        new LeftOut(
-                            AnswerPart.Availability,
+                        new SkippedAnalysis(
+                            AnalysisSection.Availability,
                             "The availability of 1 entry point is not estimated: a cycle is too large."
                         ),
                     ],
@@ -382,7 +385,10 @@ internal static class FullAssessment
                                 [
                                     ["orders-db", "orders-db"],
                                 ],
-                                Gains = [new AvailabilityGain("k8s:shop/Ingress/web#/checkout", Mode.Write, 99.5, 99.95)],
+                                Gains =
+                                [
+                                    new AvailabilityGain("k8s:shop/Ingress/web#/checkout", OperationMode.Write, 99.5, 99.95),
+                                ],
                                 Worth = 2365.2,
                                 Cost = 3,
                             },
@@ -403,7 +409,7 @@ internal static class FullAssessment
                     TargetId = "k8s",
                     TargetRole = TargetRole.Development,
                     Class = FailureClass.Host,
-                    Modes = [Mode.Read, Mode.Start],
+                    Modes = [OperationMode.Read, OperationMode.Start],
                     Nodes = ["a", "b"],
                     Stops = ["checkout"],
                     Survives = ["admin"],
@@ -411,7 +417,7 @@ internal static class FullAssessment
                     Chain = [evidence],
                     Witness = ["a", "b"],
                     Confidence = Confidence.VeryHigh,
-                    Verdict = Verdict.Possible,
+                    Verdict = OutageCertainty.Possible,
                     Fix = "Add a standby.",
                     Advice = "standby:orders-db",
                     Unknowns = [unknown],

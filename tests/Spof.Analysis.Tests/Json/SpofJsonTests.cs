@@ -9,7 +9,7 @@ namespace Spof.Analysis.Tests.Json;
 public sealed class SpofJsonTests
 {
     [Fact]
-    public void What_is_written_is_read_back_as_the_same_assessment()
+    public void An_assessment_survives_a_round_trip()
     {
         var assessment = FullAssessment.Create();
         var read = Read(Write(assessment));
@@ -23,7 +23,7 @@ public sealed class SpofJsonTests
         {
             Key = "Greeting",
             Display = "(not shown)",
-            Plain = "hello-there",
+            NonSecretValue = "hello-there",
         };
         var project = FullAssessment.Create().System.Projects[0] with
         {
@@ -49,11 +49,11 @@ public sealed class SpofJsonTests
     }
 
     [Fact]
-    public void A_large_result_is_written_in_parts()
+    public void A_large_result_is_written_in_chunks()
     {
         var finding = FullAssessment.Create().Findings[0];
         var assessment = FullAssessment.Create() with { Findings = [.. Enumerable.Repeat(finding, 2000)] };
-        using var parts = new Parts();
+        using var parts = new ChunkRecordingStream();
 
         SpofJson.Write(parts, assessment);
 
@@ -62,7 +62,7 @@ public sealed class SpofJsonTests
     }
 
     [Fact]
-    public void Names_are_camel_case_and_enumerations_are_words()
+    public void Names_are_camel_case_and_enums_are_strings()
     {
         using var json = JsonDocument.Parse(Write(FullAssessment.Create()));
         var root = json.RootElement;
@@ -116,7 +116,7 @@ public sealed class SpofJsonTests
     [InlineData("\uFEFF\u202Eb\u00AD", "\\uFEFF\\u202Eb\\u00AD")]
     [InlineData("x\u001B\u2028\uFE0F", "x\\u001B\\u2028\\uFE0F")]
     [InlineData("Überweisung <a> 'b'", "Überweisung <a> 'b'")]
-    public void A_sign_that_nobody_sees_is_written_by_its_number_and_read_back(string name, string written)
+    public void An_invisible_character_is_escaped_and_read_back(string name, string written)
     {
         var assessment = FullAssessment.Create();
         assessment = assessment with
@@ -127,7 +127,7 @@ public sealed class SpofJsonTests
         var text = Write(assessment);
 
         Assert.Contains($"\"system\": \"{written}\"", Encoding.UTF8.GetString(text), StringComparison.Ordinal);
-        Assert.True(InvisibleText.IndexIn(Encoding.UTF8.GetString(text).ReplaceLineEndings("")) < 0);
+        Assert.True(InvisibleCharacters.FindFirstIndex(Encoding.UTF8.GetString(text).ReplaceLineEndings("")) < 0);
         DeepEquality.AssertSame(assessment, Read(text));
     }
 
@@ -138,7 +138,7 @@ public sealed class SpofJsonTests
         );
 
     [Fact]
-    public void Coverage_is_the_sum_over_judged_targets_and_of_what_was_not_read()
+    public void Coverage_sums_the_analyzed_targets_and_the_unread_inputs()
     {
         using var json = JsonDocument.Parse(Write(FullAssessment.Create()));
         var coverage = json.RootElement.GetProperty("coverage");
@@ -176,7 +176,7 @@ public sealed class SpofJsonTests
     }
 
     [Fact]
-    public void Members_that_a_newer_minor_version_adds_are_passed_over()
+    public void Members_that_a_newer_minor_version_adds_are_ignored()
     {
         var text = Encoding
             .UTF8.GetString(Write(FullAssessment.Create()))
@@ -192,14 +192,14 @@ public sealed class SpofJsonTests
     [InlineData("""{"system":"s"}""", "schemaVersion")]
     [InlineData("null", "empty")]
     [InlineData("{", "")]
-    public void A_document_that_is_not_ours_is_refused_with_the_reason(string text, string reason)
+    public void A_document_in_another_format_is_rejected_with_the_reason(string text, string reason)
     {
         var error = Assert.Throws<JsonException>(() => Read(Encoding.UTF8.GetBytes(text)));
         Assert.Contains(reason, error.Message);
     }
 
     [Fact]
-    public void An_array_that_a_constructor_takes_may_not_be_missing()
+    public void An_array_that_a_constructor_takes_is_required()
     {
         var text = Encoding.UTF8.GetString(Write(FullAssessment.Create())).Replace("\"candidates\"", "\"other\"");
         Assert.Contains("candidates", Assert.Throws<JsonException>(() => Read(Encoding.UTF8.GetBytes(text))).Message);
@@ -214,7 +214,7 @@ public sealed class SpofJsonTests
 
     private static Assessment Read(byte[] bytes) => SpofJson.Read(new MemoryStream(bytes));
 
-    private sealed class Parts : MemoryStream
+    private sealed class ChunkRecordingStream : MemoryStream
     {
         public int Largest { get; private set; }
 

@@ -5,96 +5,116 @@ namespace Spof.Analysis.Tests.KnownAnswers;
 public sealed class DependencyTests
 {
     [Fact]
-    public void A_hard_dependency_passes_a_loss_on_through_any_number_of_hops() =>
+    public void A_hard_dependency_propagates_a_failure_through_any_number_of_hops() =>
         Assert.Equal(
             ["api", "db", "web"],
             new SystemBuilder()
-                .Component("web")
-                .Component("api")
-                .Component("db")
-                .Needs("web", "api")
-                .Needs("api", "db")
-                .Entry("web")
-                .Cuts()
+                .AddComponent("web")
+                .AddComponent("api")
+                .AddComponent("db")
+                .AddDependency("web", "api")
+                .AddDependency("api", "db")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void A_component_that_nothing_needs_stops_nothing() =>
-        Assert.Equal(["web"], new SystemBuilder().Component("web").Component("db").Entry("web").Cuts());
+    public void A_component_without_dependents_causes_no_outage() =>
+        Assert.Equal(["web"], new SystemBuilder().AddComponent("web").AddComponent("db").AddEntryPoint("web").GetCutSets());
 
     [Fact]
-    public void A_soft_dependency_stops_nothing() =>
+    public void A_soft_dependency_causes_no_outage() =>
         Assert.Equal(
             ["web"],
-            new SystemBuilder().Component("web").Component("cache").Needs("web", "cache", Strength.Soft).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web")
+                .AddComponent("cache")
+                .AddDependency("web", "cache", DependencyStrength.Soft)
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void A_dependency_of_unknown_strength_may_stop_its_caller()
+    public void A_dependency_of_unknown_strength_may_take_down_its_caller()
     {
-        var system = new SystemBuilder().Component("web").Component("cache").Needs("web", "cache", Strength.Unknown).Entry("web");
-        Assert.Equal(["cache?", "web"], system.Cuts());
-        var possible = system.Analyse().Targets[0].EntryPoints[0].CutSets.Single(c => c.Verdict == Verdict.Possible);
+        var system = new SystemBuilder()
+            .AddComponent("web")
+            .AddComponent("cache")
+            .AddDependency("web", "cache", DependencyStrength.Unknown)
+            .AddEntryPoint("web");
+        Assert.Equal(["cache?", "web"], system.GetCutSets());
+        var possible = system.Analyze().Targets[0].EntryPoints[0].CutSets.Single(c => c.Verdict == OutageCertainty.Possible);
         Assert.Equal("strength of the dependency of 'web' on 'cache'", Assert.Single(possible.Unknowns).What);
     }
 
     [Fact]
-    public void A_certain_way_wins_over_a_possible_one() =>
+    public void A_certain_path_takes_precedence_over_a_possible_one() =>
         Assert.Equal(
             ["api", "db", "web"],
             new SystemBuilder()
-                .Component("web")
-                .Component("api")
-                .Component("db")
-                .Needs("web", "db", Strength.Unknown)
-                .Needs("web", "api")
-                .Needs("api", "db")
-                .Entry("web")
-                .Cuts()
+                .AddComponent("web")
+                .AddComponent("api")
+                .AddComponent("db")
+                .AddDependency("web", "db", DependencyStrength.Unknown)
+                .AddDependency("web", "api")
+                .AddDependency("api", "db")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
     public void One_of_two_alternatives_is_enough() =>
         Assert.Equal(
             ["web", "a + b"],
-            new SystemBuilder().Component("web").Component("a").Component("b").NeedsOf(1, "web", "a", "b").Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web")
+                .AddComponent("a")
+                .AddComponent("b")
+                .AddAlternatives(1, "web", "a", "b")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void Two_of_three_alternatives_fail_with_any_two() =>
+    public void A_two_of_three_dependency_fails_if_any_two_alternatives_fail() =>
         Assert.Equal(
             ["web", "a + b", "a + c", "b + c"],
             new SystemBuilder()
-                .Component("web")
-                .Component("a")
-                .Component("b")
-                .Component("c")
-                .NeedsOf(2, "web", "a", "b", "c")
-                .Entry("web")
-                .Cuts()
+                .AddComponent("web")
+                .AddComponent("a")
+                .AddComponent("b")
+                .AddComponent("c")
+                .AddAlternatives(2, "web", "a", "b", "c")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void What_both_alternatives_need_is_a_single_point_of_failure() =>
+    public void A_shared_dependency_of_both_alternatives_is_a_single_point_of_failure() =>
         Assert.Equal(
             ["db", "web", "a + b"],
             new SystemBuilder()
-                .Component("web")
-                .Component("a")
-                .Component("b")
-                .Component("db")
-                .NeedsOf(1, "web", "a", "b")
-                .Needs("a", "db")
-                .Needs("b", "db")
-                .Entry("web")
-                .Cuts()
+                .AddComponent("web")
+                .AddComponent("a")
+                .AddComponent("b")
+                .AddComponent("db")
+                .AddAlternatives(1, "web", "a", "b")
+                .AddDependency("a", "db")
+                .AddDependency("b", "db")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void A_target_outside_the_system_is_an_alternative_that_stays() =>
+    public void A_target_outside_the_system_is_an_alternative_that_never_fails() =>
         Assert.Equal(
             ["web"],
-            new SystemBuilder().Component("web").Component("a").NeedsOf(1, "web", "a", "host:elsewhere").Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web")
+                .AddComponent("a")
+                .AddAlternatives(1, "web", "a", "host:elsewhere")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
@@ -102,77 +122,88 @@ public sealed class DependencyTests
         Assert.Equal(
             ["db", "web"],
             new SystemBuilder()
-                .Component("web")
-                .Component(SystemBuilder.Made("db") with { Aliases = ["k8s:shop/Service/db"] })
-                .Needs("web", "k8s:shop/Service/db")
-                .Entry("web")
-                .Cuts()
+                .AddComponent("web")
+                .AddComponent(SystemBuilder.CreateComponent("db") with { Aliases = ["k8s:shop/Service/db"] })
+                .AddDependency("web", "k8s:shop/Service/db")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void A_cycle_stands_as_long_as_nothing_in_it_is_lost() =>
+    public void A_cycle_stays_up_while_none_of_its_components_fails() =>
         Assert.Equal(
             ["a", "b"],
-            new SystemBuilder().Component("a").Component("b").Needs("a", "b").Needs("b", "a").Entry("a").Cuts()
+            new SystemBuilder()
+                .AddComponent("a")
+                .AddComponent("b")
+                .AddDependency("a", "b")
+                .AddDependency("b", "a")
+                .AddEntryPoint("a")
+                .GetCutSets()
         );
 
     [Fact]
-    public void A_cycle_through_alternatives_needs_a_cause_outside()
+    public void A_cycle_through_alternatives_fails_only_from_an_outside_cause()
     {
-        // a needs b or c, b needs a: losing c alone leaves a and b holding each other up, because both are still running.
+        // a requires b or c, and b requires a. If only c fails, a and b stay up, because both are still running.
         Assert.Equal(
             ["a", "b + c"],
             new SystemBuilder()
-                .Component("a")
-                .Component("b")
-                .Component("c")
-                .NeedsOf(1, "a", "b", "c")
-                .Needs("b", "a")
-                .Entry("a")
-                .Cuts()
+                .AddComponent("a")
+                .AddComponent("b")
+                .AddComponent("c")
+                .AddAlternatives(1, "a", "b", "c")
+                .AddDependency("b", "a")
+                .AddEntryPoint("a")
+                .GetCutSets()
         );
     }
 
     [Fact]
-    public void A_component_that_needs_itself_is_like_one_that_does_not() =>
-        Assert.Equal(["a"], new SystemBuilder().Component("a").Needs("a", "a").Entry("a").Cuts());
+    public void A_dependency_of_a_component_on_itself_has_no_effect() =>
+        Assert.Equal(["a"], new SystemBuilder().AddComponent("a").AddDependency("a", "a").AddEntryPoint("a").GetCutSets());
 
     [Fact]
-    public void Each_entry_point_has_its_own_answer()
+    public void Each_entry_point_has_its_own_cut_sets()
     {
         var system = new SystemBuilder()
-            .Component("web")
-            .Component("admin")
-            .Component("db")
-            .Needs("admin", "db")
-            .Entry("web")
-            .Entry("admin");
-        Assert.Equal(["web"], system.Cuts(entry: "web"));
-        Assert.Equal(["admin", "db"], system.Cuts(entry: "admin"));
+            .AddComponent("web")
+            .AddComponent("admin")
+            .AddComponent("db")
+            .AddDependency("admin", "db")
+            .AddEntryPoint("web")
+            .AddEntryPoint("admin");
+        Assert.Equal(["web"], system.GetCutSets(entry: "web"));
+        Assert.Equal(["admin", "db"], system.GetCutSets(entry: "admin"));
     }
 
     [Fact]
     public void An_entry_point_whose_component_is_missing_has_no_cut_sets() =>
-        Assert.Empty(new SystemBuilder().Component("web").Entry("gone").Cuts());
+        Assert.Empty(new SystemBuilder().AddComponent("web").AddEntryPoint("gone").GetCutSets());
 
     [Fact]
-    public void Order_one_leaves_pairs_out()
+    public void A_maximum_order_of_one_omits_double_failures()
     {
-        var answer = new SystemBuilder().Component("web", 2).Component("db").Needs("web", "db").Entry("web").Analyse(maxOrder: 1);
+        var answer = new SystemBuilder()
+            .AddComponent("web", 2)
+            .AddComponent("db")
+            .AddDependency("web", "db")
+            .AddEntryPoint("web")
+            .Analyze(maxOrder: 1);
         Assert.Equal([1], answer.Targets[0].EntryPoints[0].CutSets.Select(c => c.Order));
     }
 
     [Fact]
-    public void The_witness_runs_from_what_is_lost_to_the_entry_point()
+    public void The_witness_runs_from_the_failed_component_to_the_entry_point()
     {
         var cut = new SystemBuilder()
-            .Component("web", 3)
-            .Component("api", 3)
-            .Component("db")
-            .Needs("web", "api")
-            .Needs("api", "db")
-            .Entry("web")
-            .Analyse()
+            .AddComponent("web", 3)
+            .AddComponent("api", 3)
+            .AddComponent("db")
+            .AddDependency("web", "api")
+            .AddDependency("api", "db")
+            .AddEntryPoint("web")
+            .Analyze()
             .Targets[0]
             .EntryPoints[0]
             .CutSets.Single();
@@ -188,48 +219,48 @@ public sealed class DependencyTests
 
         static string[] Of(EntryPointKind kind) =>
             new SystemBuilder()
-                .Component("web")
-                .Component("db")
-                .Needs("web", "db", phase: Phase.Background)
-                .Entry("web", kind: kind)
-                .Cuts();
+                .AddComponent("web")
+                .AddComponent("db")
+                .AddDependency("web", "db", phase: UsagePhases.Background)
+                .AddEntryPoint("web", kind: kind)
+                .GetCutSets();
     }
 
     [Fact]
-    public void A_start_up_dependency_counts_for_starting_alone()
+    public void A_startup_dependency_counts_only_for_startup()
     {
         var system = new SystemBuilder()
-            .Component("web")
-            .Component("cache")
-            .Needs("web", "cache", phase: Phase.Startup)
-            .Entry("web");
-        Assert.Equal(["web"], system.Cuts());
-        Assert.Equal(["web"], system.Cuts(Mode.Write));
-        Assert.Equal(["cache"], system.Cuts(Mode.Start));
+            .AddComponent("web")
+            .AddComponent("cache")
+            .AddDependency("web", "cache", phase: UsagePhases.Startup)
+            .AddEntryPoint("web");
+        Assert.Equal(["web"], system.GetCutSets());
+        Assert.Equal(["web"], system.GetCutSets(OperationMode.Write));
+        Assert.Equal(["cache"], system.GetCutSets(OperationMode.Start));
     }
 
     [Fact]
-    public void What_a_needed_component_must_have_to_start_keeps_the_entry_point_from_starting() =>
+    public void A_startup_dependency_of_a_required_component_prevents_the_entry_point_from_starting() =>
         Assert.Equal(
             ["vault"],
             new SystemBuilder()
-                .Component("web")
-                .Component("api")
-                .Component("vault")
-                .Needs("web", "api")
-                .Needs("api", "vault", phase: Phase.Startup)
-                .Entry("web")
-                .Cuts(Mode.Start)
+                .AddComponent("web")
+                .AddComponent("api")
+                .AddComponent("vault")
+                .AddDependency("web", "api")
+                .AddDependency("api", "vault", phase: UsagePhases.Startup)
+                .AddEntryPoint("web")
+                .GetCutSets(OperationMode.Start)
         );
 
     [Fact]
-    public void A_dependency_at_start_and_later_is_told_once_for_serving() =>
+    public void A_dependency_of_both_startup_and_requests_is_reported_once_for_requests() =>
         Assert.Empty(
             new SystemBuilder()
-                .Component("web")
-                .Component("db")
-                .Needs("web", "db", phase: Phase.Startup | Phase.Request)
-                .Entry("web")
-                .Cuts(Mode.Start)
+                .AddComponent("web")
+                .AddComponent("db")
+                .AddDependency("web", "db", phase: UsagePhases.Startup | UsagePhases.Request)
+                .AddEntryPoint("web")
+                .GetCutSets(OperationMode.Start)
         );
 }

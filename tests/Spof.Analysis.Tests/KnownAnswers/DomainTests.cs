@@ -6,17 +6,23 @@ namespace Spof.Analysis.Tests.KnownAnswers;
 public sealed class DomainTests
 {
     [Fact]
-    public void A_host_that_holds_all_instances_stops_the_entry_point() =>
+    public void A_host_that_runs_all_instances_takes_down_the_entry_point() =>
         Assert.Equal(
             ["domain:host/h1", "web x2"],
-            new SystemBuilder().Component("web", 2, placements: In(DomainKind.Host, ("h1", 2))).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void A_host_that_leaves_enough_instances_stops_nothing_by_itself() =>
+    public void A_host_failure_that_leaves_enough_instances_causes_no_outage() =>
         Assert.Equal(
             ["domain:host/h1 + domain:host/h2"],
-            new SystemBuilder().Component("web", 3, placements: In(DomainKind.Host, ("h1", 2), ("h2", 1))).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web", 3, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2), ("h2", 1)))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
@@ -24,51 +30,63 @@ public sealed class DomainTests
         Assert.Equal(
             ["domain:zone/a", "etcd x2"],
             new SystemBuilder()
-                .Component("etcd", 3, 2, style: ReplicationStyle.Quorum, placements: In(DomainKind.Zone, ("a", 2), ("b", 1)))
-                .Entry("etcd")
-                .Cuts()
+                .AddComponent(
+                    "etcd",
+                    3,
+                    2,
+                    style: ReplicationStyle.Quorum,
+                    placements: CreatePlacement(FailureDomainKind.Zone, ("a", 2), ("b", 1))
+                )
+                .AddEntryPoint("etcd")
+                .GetCutSets()
         );
 
     [Fact]
-    public void Components_that_share_a_named_host_are_lost_with_it() =>
+    public void Components_that_share_a_named_host_fail_with_it() =>
         Assert.Equal(
             ["web", "domain:host/h1", "a + b"],
             new SystemBuilder()
-                .Component("web")
-                .Component("a", placements: In(DomainKind.Host, ("h1", 1)))
-                .Component("b", placements: In(DomainKind.Host, ("h1", 1)))
-                .NeedsOf(1, "web", "a", "b")
-                .Entry("web")
-                .Cuts()
+                .AddComponent("web")
+                .AddComponent("a", placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1)))
+                .AddComponent("b", placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1)))
+                .AddAlternatives(1, "web", "a", "b")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void A_region_takes_its_zones_and_their_hosts_with_it() =>
+    public void A_region_failure_includes_its_zones_and_their_hosts() =>
         Assert.Equal(
             ["domain:region/eu", "web x2"],
             new SystemBuilder()
-                .Domain(DomainKind.Region, "eu")
-                .Domain(DomainKind.Zone, "a", "domain:region/eu")
-                .Domain(DomainKind.Zone, "b", "domain:region/eu")
-                .Domain(DomainKind.Host, "h1", "domain:zone/a")
-                .Domain(DomainKind.Host, "h2", "domain:zone/b")
-                .Component("web", 2, placements: In(DomainKind.Host, ("h1", 1), ("h2", 1)))
-                .Entry("web")
-                .Cuts()
+                .AddDomain(FailureDomainKind.Region, "eu")
+                .AddDomain(FailureDomainKind.Zone, "a", "domain:region/eu")
+                .AddDomain(FailureDomainKind.Zone, "b", "domain:region/eu")
+                .AddDomain(FailureDomainKind.Host, "h1", "domain:zone/a")
+                .AddDomain(FailureDomainKind.Host, "h2", "domain:zone/b")
+                .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1), ("h2", 1)))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void Two_hosts_say_nothing_new_when_their_instances_are_a_listed_pair() =>
+    public void Two_hosts_are_not_listed_if_their_instances_are_already_a_double_failure() =>
         Assert.Equal(
             ["web x2"],
-            new SystemBuilder().Component("web", 2, placements: In(DomainKind.Host, ("h1", 1), ("h2", 1))).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1), ("h2", 1)))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void Two_hosts_that_hold_more_than_a_pair_of_instances_are_a_weak_pair_of_their_own() =>
+    public void Two_hosts_with_more_than_two_instances_are_a_separate_double_failure() =>
         Assert.Equal(
             ["domain:host/h1 + domain:host/h2"],
-            new SystemBuilder().Component("web", 4, placements: In(DomainKind.Host, ("h1", 2), ("h2", 2))).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web", 4, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2), ("h2", 2)))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
@@ -76,15 +94,15 @@ public sealed class DomainTests
         Assert.Equal(
             ["web?", "domain:zone/a + domain:zone/b"],
             new SystemBuilder()
-                .Component(
-                    Made("web") with
+                .AddComponent(
+                    CreateComponent("web") with
                     {
-                        Instances = Count.Unknown("not given"),
-                        Placements = [In(DomainKind.Zone, ("a", 1), ("b", 1))],
+                        Instances = Count.CreateUnknown("not given"),
+                        Placements = [CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1))],
                     }
                 )
-                .Entry("web")
-                .Cuts()
+                .AddEntryPoint("web")
+                .GetCutSets()
                 .Where(c => !c.StartsWith("domain:zone/") || c.Contains('+'))
         );
 
@@ -92,12 +110,12 @@ public sealed class DomainTests
     public void Hosts_are_not_paired_with_zones() =>
         Assert.DoesNotContain(
             new SystemBuilder()
-                .Component("web", 3)
-                .Component("a", 2, placements: In(DomainKind.Host, ("h1", 2)))
-                .Component("b", 2, placements: In(DomainKind.Zone, ("z", 2)))
-                .NeedsOf(1, "web", "a", "b")
-                .Entry("web")
-                .Cuts(),
+                .AddComponent("web", 3)
+                .AddComponent("a", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+                .AddComponent("b", 2, placements: CreatePlacement(FailureDomainKind.Zone, ("z", 2)))
+                .AddAlternatives(1, "web", "a", "b")
+                .AddEntryPoint("web")
+                .GetCutSets(),
             c => c.Contains("host") && c.Contains("zone")
         );
 
@@ -105,31 +123,46 @@ public sealed class DomainTests
     public void Unconstrained_instances_may_share_a_host() =>
         Assert.Equal(
             ["host of web?", "web x2"],
-            new SystemBuilder().Component("web", 2, placements: Together(DomainKind.Host, 1, 2)).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web", 2, placements: CreateUnnamedPlacement(FailureDomainKind.Host, 1, 2))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
     public void Instances_that_are_kept_apart_share_no_host() =>
         Assert.Equal(
             ["web x2"],
-            new SystemBuilder().Component("web", 2, placements: Together(DomainKind.Host, 1, 1)).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web", 2, placements: CreateUnnamedPlacement(FailureDomainKind.Host, 1, 1))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void An_unnamed_zone_that_must_hold_a_majority_is_certain() =>
+    public void An_unnamed_zone_that_must_hold_a_majority_is_a_certain_cut_set() =>
         Assert.Equal(
             ["zone of etcd", "etcd x2"],
             new SystemBuilder()
-                .Component("etcd", 3, 2, style: ReplicationStyle.Quorum, placements: Together(DomainKind.Zone, 2, 2))
-                .Entry("etcd")
-                .Cuts()
+                .AddComponent(
+                    "etcd",
+                    3,
+                    2,
+                    style: ReplicationStyle.Quorum,
+                    placements: CreateUnnamedPlacement(FailureDomainKind.Zone, 2, 2)
+                )
+                .AddEntryPoint("etcd")
+                .GetCutSets()
         );
 
     [Fact]
-    public void Where_one_instance_is_enough_its_unnamed_host_says_nothing_more() =>
+    public void The_unnamed_host_is_not_listed_if_one_instance_is_already_a_cut_set() =>
         Assert.Equal(
             ["web"],
-            new SystemBuilder().Component("web", 1, placements: Together(DomainKind.Host, 1, 1)).Entry("web").Cuts()
+            new SystemBuilder()
+                .AddComponent("web", 1, placements: CreateUnnamedPlacement(FailureDomainKind.Host, 1, 1))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
@@ -137,38 +170,38 @@ public sealed class DomainTests
         Assert.Equal(
             ["web"],
             new SystemBuilder()
-                .Component("web")
-                .Component("a", 3, placements: Together(DomainKind.Host, null, null))
-                .Component("b", 3, placements: Together(DomainKind.Host, null, null))
-                .NeedsOf(1, "web", "a", "b")
-                .Entry("web")
-                .Cuts()
+                .AddComponent("web")
+                .AddComponent("a", 3, placements: CreateUnnamedPlacement(FailureDomainKind.Host, null, null))
+                .AddComponent("b", 3, placements: CreateUnnamedPlacement(FailureDomainKind.Host, null, null))
+                .AddAlternatives(1, "web", "a", "b")
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 
     [Fact]
-    public void Which_zone_holds_the_primary_is_not_known()
+    public void The_zone_of_the_primary_is_unknown()
     {
         var system = new SystemBuilder()
-            .Component(
+            .AddComponent(
                 "db",
                 2,
                 style: ReplicationStyle.PrimaryReplica,
                 failover: FailoverKind.None,
-                placements: In(DomainKind.Zone, ("a", 1), ("b", 1))
+                placements: CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1))
             )
-            .Entry("db");
-        Assert.Equal(["db(primary)", "domain:zone/a?", "domain:zone/b?"], system.Cuts(Mode.Write));
+            .AddEntryPoint("db");
+        Assert.Equal(["db(primary)", "domain:zone/a?", "domain:zone/b?"], system.GetCutSets(OperationMode.Write));
     }
 
     [Fact]
-    public void A_parent_of_a_narrower_kind_is_no_parent() =>
+    public void A_parent_domain_of_a_narrower_kind_is_ignored() =>
         Assert.Equal(
             ["domain:host/h1", "web x2"],
             new SystemBuilder()
-                .Domain(DomainKind.Host, "h1", "domain:host/h1")
-                .Domain(DomainKind.Zone, "z", "domain:host/h1")
-                .Component("web", 2, placements: In(DomainKind.Host, ("h1", 2)))
-                .Entry("web")
-                .Cuts()
+                .AddDomain(FailureDomainKind.Host, "h1", "domain:host/h1")
+                .AddDomain(FailureDomainKind.Zone, "z", "domain:host/h1")
+                .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
+                .AddEntryPoint("web")
+                .GetCutSets()
         );
 }

@@ -8,99 +8,106 @@ public sealed class ReadAndWriteTests
     public void Reads_and_writes_follow_the_dependencies_that_they_use()
     {
         var system = new SystemBuilder()
-            .Component("web", 3)
-            .Component("search")
-            .Component("queue")
-            .Needs("web", "search", access: Access.Read)
-            .Needs("web", "queue", access: Access.Write)
-            .Entry("web");
-        Assert.Equal(["search"], system.Cuts());
-        Assert.Equal(["queue"], system.Cuts(Mode.Write));
+            .AddComponent("web", 3)
+            .AddComponent("search")
+            .AddComponent("queue")
+            .AddDependency("web", "search", access: AccessModes.Read)
+            .AddDependency("web", "queue", access: AccessModes.Write)
+            .AddEntryPoint("web");
+        Assert.Equal(["search"], system.GetCutSets());
+        Assert.Equal(["queue"], system.GetCutSets(OperationMode.Write));
     }
 
     [Fact]
-    public void Without_failover_the_primary_stops_writes_and_reads_need_any_copy()
+    public void Without_failover_writes_require_the_primary_and_reads_require_any_replica()
     {
-        var system = Store(FailoverKind.None, 2);
-        Assert.Equal(["db(primary)"], system.Cuts(Mode.Write));
-        Assert.Equal(["db(primary) + db"], system.Cuts());
+        var system = CreateSystemWithStore(FailoverKind.None, 2);
+        Assert.Equal(["db(primary)"], system.GetCutSets(OperationMode.Write));
+        Assert.Equal(["db(primary) + db"], system.GetCutSets());
     }
 
     [Fact]
-    public void A_write_that_waits_for_the_only_standby_stops_with_either_and_a_read_with_both()
+    public void With_one_synchronous_standby_writes_require_both_copies_and_reads_require_either()
     {
-        var store = SystemBuilder.Made("db") with
+        var store = SystemBuilder.CreateComponent("db") with
         {
-            Instances = Count.Exactly(2),
-            RequiredToWrite = Count.Exactly(2),
+            Instances = Count.FromExact(2),
+            RequiredToWrite = Count.FromExact(2),
             Kind = ComponentKind.Database,
             Replication = ReplicationStyle.PrimaryReplica,
             Failover = Failover.Automatic,
         };
-        var system = new SystemBuilder().Component("web", 3).Component(store).Needs("web", "db").Entry("web");
+        var system = new SystemBuilder()
+            .AddComponent("web", 3)
+            .AddComponent(store)
+            .AddDependency("web", "db")
+            .AddEntryPoint("web");
 
-        Assert.Equal(["db"], system.Cuts(Mode.Write));
-        Assert.Equal(["db x2"], system.Cuts());
+        Assert.Equal(["db"], system.GetCutSets(OperationMode.Write));
+        Assert.Equal(["db x2"], system.GetCutSets());
     }
 
     [Fact]
-    public void Manual_failover_is_no_redundancy_for_writes() =>
-        Assert.Equal(["db(primary)"], Store(FailoverKind.Manual, 3).Cuts(Mode.Write));
+    public void Manual_failover_is_not_redundancy_for_writes() =>
+        Assert.Equal(["db(primary)"], CreateSystemWithStore(FailoverKind.Manual, 3).GetCutSets(OperationMode.Write));
 
     [Theory]
     [InlineData(FailoverKind.Automatic)]
     [InlineData(FailoverKind.ActiveActive)]
     public void With_automatic_failover_the_standby_counts_in_both_modes(FailoverKind failover)
     {
-        Assert.Equal(["db x2"], Store(failover, 2).Cuts());
-        Assert.Equal(["db x2"], Store(failover, 2).Cuts(Mode.Write));
+        Assert.Equal(["db x2"], CreateSystemWithStore(failover, 2).GetCutSets());
+        Assert.Equal(["db x2"], CreateSystemWithStore(failover, 2).GetCutSets(OperationMode.Write));
     }
 
     [Fact]
     public void Unknown_failover_makes_the_primary_a_possible_single_point_of_failure()
     {
-        var system = Store(FailoverKind.Unknown, 2);
-        Assert.Equal(["db(primary)?", "db(primary) + db"], system.Cuts(Mode.Write));
-        Assert.Equal(["db(primary) + db"], system.Cuts());
-        var cut = system.Analyse().Targets[0].EntryPoints.Single(e => e.Mode == Mode.Write).CutSets[0];
+        var system = CreateSystemWithStore(FailoverKind.Unknown, 2);
+        Assert.Equal(["db(primary)?", "db(primary) + db"], system.GetCutSets(OperationMode.Write));
+        Assert.Equal(["db(primary) + db"], system.GetCutSets());
+        var cut = system.Analyze().Targets[0].EntryPoints.Single(e => e.Mode == OperationMode.Write).CutSets[0];
         Assert.Equal("failover of 'db'", Assert.Single(cut.Unknowns).What);
     }
 
     [Fact]
-    public void A_single_copy_has_no_primary_to_tell_apart()
+    public void A_single_copy_has_no_separate_primary()
     {
-        Assert.Equal(["db"], Store(FailoverKind.None, 1).Cuts());
-        Assert.Equal(["db"], Store(FailoverKind.None, 1).Cuts(Mode.Write));
+        Assert.Equal(["db"], CreateSystemWithStore(FailoverKind.None, 1).GetCutSets());
+        Assert.Equal(["db"], CreateSystemWithStore(FailoverKind.None, 1).GetCutSets(OperationMode.Write));
     }
 
     [Fact]
     public void Reads_over_the_writer_address_need_the_primary() =>
-        Assert.Equal(["db(primary)"], Store(FailoverKind.None, 2, Access.Write).Cuts());
+        Assert.Equal(["db(primary)"], CreateSystemWithStore(FailoverKind.None, 2, AccessModes.Write).GetCutSets());
 
     [Fact]
-    public void The_reader_address_is_served_by_any_copy_whatever_the_caller_does() =>
-        Assert.Equal(["db(primary) + db"], Store(FailoverKind.None, 2, Access.Read).Cuts(Mode.Write));
+    public void The_reader_address_is_served_by_any_replica_regardless_of_the_access_mode() =>
+        Assert.Equal(
+            ["db(primary) + db"],
+            CreateSystemWithStore(FailoverKind.None, 2, AccessModes.Read).GetCutSets(OperationMode.Write)
+        );
 
     [Fact]
-    public void Starting_needs_the_primary_when_the_start_writes()
+    public void Startup_requires_the_primary_if_it_writes()
     {
         var system = new SystemBuilder()
-            .Component("web", 3)
-            .Component("db", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Manual)
-            .Needs("web", "db", phase: Phase.Startup)
-            .Entry("web");
-        Assert.Equal(["db(primary)"], system.Cuts(Mode.Start));
+            .AddComponent("web", 3)
+            .AddComponent("db", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Manual)
+            .AddDependency("web", "db", phase: UsagePhases.Startup)
+            .AddEntryPoint("web");
+        Assert.Equal(["db(primary)"], system.GetCutSets(OperationMode.Start));
     }
 
     [Fact]
-    public void Starting_reads_from_any_copy()
+    public void Startup_reads_from_any_replica()
     {
         var system = new SystemBuilder()
-            .Component("web", 3)
-            .Component("db", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Manual)
-            .Needs("web", "db", access: Access.Read, phase: Phase.Startup)
-            .Entry("web");
-        Assert.Equal(["db(primary) + db"], system.Cuts(Mode.Start));
+            .AddComponent("web", 3)
+            .AddComponent("db", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Manual)
+            .AddDependency("web", "db", access: AccessModes.Read, phase: UsagePhases.Startup)
+            .AddEntryPoint("web");
+        Assert.Equal(["db(primary) + db"], system.GetCutSets(OperationMode.Start));
     }
 
     [Fact]
@@ -108,17 +115,27 @@ public sealed class ReadAndWriteTests
         Assert.Equal(
             ["etcd x2", "patroni x2"],
             new SystemBuilder()
-                .Component("patroni", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Automatic)
-                .Component("etcd", 3, 2, style: ReplicationStyle.Quorum)
-                .Needs("patroni", "etcd")
-                .Entry("patroni")
-                .Cuts(Mode.Write)
+                .AddComponent("patroni", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Automatic)
+                .AddComponent("etcd", 3, 2, style: ReplicationStyle.Quorum)
+                .AddDependency("patroni", "etcd")
+                .AddEntryPoint("patroni")
+                .GetCutSets(OperationMode.Write)
         );
 
-    private static SystemBuilder Store(FailoverKind failover, int instances, Access reaches = Access.Both) =>
+    private static SystemBuilder CreateSystemWithStore(
+        FailoverKind failover,
+        int instances,
+        AccessModes reaches = AccessModes.Both
+    ) =>
         new SystemBuilder()
-            .Component("web", 3)
-            .Component("db", instances, kind: ComponentKind.Database, style: ReplicationStyle.PrimaryReplica, failover: failover)
-            .Needs("web", "db", reaches: reaches)
-            .Entry("web");
+            .AddComponent("web", 3)
+            .AddComponent(
+                "db",
+                instances,
+                kind: ComponentKind.Database,
+                style: ReplicationStyle.PrimaryReplica,
+                failover: failover
+            )
+            .AddDependency("web", "db", reaches: reaches)
+            .AddEntryPoint("web");
 }

@@ -8,12 +8,12 @@ public sealed class AlgebraTests
     private const int Systems = 400;
 
     [Fact]
-    public void Other_names_and_another_order_change_nothing()
+    public void Renaming_and_reordering_do_not_change_the_result()
     {
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
-            // Names that sort the other way round.
+            // The new names sort in reverse order.
             string Renamed(string id) => id.StartsWith('c') ? "x" + (9 - (id[1] - '0')) : id;
             var renamed = target with
             {
@@ -28,8 +28,8 @@ public sealed class AlgebraTests
                 EntryPoints = [.. target.EntryPoints.Select(e => e with { ComponentId = Renamed(e.ComponentId) })],
             };
             Assert.Equal(
-                Lines(target, cut => cut.Events.Select(e => e with { NodeId = Renamed(e.NodeId) })),
-                Lines(renamed, cut => cut.Events)
+                FormatCutSets(target, cut => cut.Events.Select(e => e with { NodeId = Renamed(e.NodeId) })),
+                FormatCutSets(renamed, cut => cut.Events)
             );
         }
     }
@@ -50,13 +50,13 @@ public sealed class AlgebraTests
                         && c.Instances.Min >= (c.Required.Max ?? int.MaxValue)
                             ? c with
                             {
-                                Instances = Count.Exactly(c.Instances.Min!.Value + 1),
+                                Instances = Count.FromExact(c.Instances.Min!.Value + 1),
                             }
                             : c
                     ),
                 ],
             };
-            AssertNothingNew(target, more, seed);
+            AssertNoNewCutSets(target, more, seed);
         }
     }
 
@@ -68,9 +68,12 @@ public sealed class AlgebraTests
             var target = RandomSystems.Create(seed);
             var softer = target with
             {
-                Dependencies = [.. target.Dependencies.Select((d, i) => i == 0 ? d with { Strength = Strength.Soft } : d)],
+                Dependencies =
+                [
+                    .. target.Dependencies.Select((d, i) => i == 0 ? d with { Strength = DependencyStrength.Soft } : d),
+                ],
             };
-            AssertNothingNew(target, softer, seed);
+            AssertNoNewCutSets(target, softer, seed);
         }
     }
 
@@ -87,7 +90,7 @@ public sealed class AlgebraTests
                     .. target.Dependencies.Select((d, i) => i == 0 ? d with { Targets = d.Targets.Add("host:spare") } : d),
                 ],
             };
-            AssertNothingNew(target, more, seed);
+            AssertNoNewCutSets(target, more, seed);
         }
     }
 
@@ -97,21 +100,21 @@ public sealed class AlgebraTests
         for (var seed = 0; seed < 50; seed++)
         {
             Json.DeepEquality.AssertSame(
-                OracleTests.Analyse(RandomSystems.Create(seed)),
-                OracleTests.Analyse(RandomSystems.Create(seed))
+                OracleTests.Analyze(RandomSystems.Create(seed)),
+                OracleTests.Analyze(RandomSystems.Create(seed))
             );
         }
     }
 
-    // Whatever stops the safer system stopped the weaker one as well, by itself or through a part of it.
-    private static void AssertNothingNew(DeploymentTarget weaker, DeploymentTarget safer, int seed)
+    // Every cut set of the safer system must contain a cut set of the weaker one.
+    private static void AssertNoNewCutSets(DeploymentTarget weaker, DeploymentTarget safer, int seed)
     {
-        var before = OracleTests.Analyse(weaker);
-        var after = OracleTests.Analyse(safer);
+        var before = OracleTests.Analyze(weaker);
+        var after = OracleTests.Analyze(safer);
         for (var i = 0; i < after.EntryPoints.Length; i++)
         {
-            // Starting lists only what serving does not, so the three functions are compared together.
-            if (after.EntryPoints[i].Mode == Mode.Start)
+            // The startup mode lists only the cut sets that reads and writes lack, so the three modes are compared together.
+            if (after.EntryPoints[i].Mode == OperationMode.Start)
             {
                 continue;
             }
@@ -119,26 +122,30 @@ public sealed class AlgebraTests
             foreach (
                 var cut in after
                     .EntryPoints[i]
-                    .CutSets.Where(c => c.Verdict == Verdict.Certain && c.Events[0].Class <= FailureClass.ThirdParty)
+                    .CutSets.Where(c => c.Verdict == OutageCertainty.Certain && c.Events[0].Class <= FailureClass.ThirdParty)
             )
             {
                 Assert.True(
-                    before.EntryPoints[i].CutSets.Any(b => b.Verdict == Verdict.Certain && Covers(cut.Events, b.Events)),
-                    $"seed {seed}: {BruteForce.Name(cut.Events)} is new"
+                    before
+                        .EntryPoints[i]
+                        .CutSets.Any(b => b.Verdict == OutageCertainty.Certain && IsSuperset(cut.Events, b.Events)),
+                    $"seed {seed}: {BruteForceCutSetSolver.FormatEvents(cut.Events)} is new"
                 );
             }
         }
     }
 
-    private static bool Covers(ImmutableArray<FailureEvent> larger, ImmutableArray<FailureEvent> smaller) =>
+    private static bool IsSuperset(ImmutableArray<FailureEvent> larger, ImmutableArray<FailureEvent> smaller) =>
         smaller.All(s => larger.Any(l => l.Class == s.Class && l.NodeId == s.NodeId && l.Role == s.Role && l.Count >= s.Count));
 
-    private static string[] Lines(DeploymentTarget target, Func<CutSet, IEnumerable<FailureEvent>> events) =>
+    private static string[] FormatCutSets(DeploymentTarget target, Func<CutSet, IEnumerable<FailureEvent>> events) =>
         [
             .. OracleTests
-                .Analyse(target)
+                .Analyze(target)
                 .EntryPoints.SelectMany(a =>
-                    a.CutSets.Select(c => $"{a.EntryPointId} {a.Mode} {BruteForce.Name(events(c))} {c.Verdict}")
+                    a.CutSets.Select(c =>
+                        $"{a.EntryPointId} {a.Mode} {BruteForceCutSetSolver.FormatEvents(events(c))} {c.Verdict}"
+                    )
                 )
                 .Order(StringComparer.Ordinal),
         ];

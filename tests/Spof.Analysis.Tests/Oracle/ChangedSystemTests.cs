@@ -6,7 +6,9 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.Oracle;
 
-/// <summary>Solving only what a change can touch gives what solving the changed system from the start gives.</summary>
+/// <summary>
+/// Tests that incremental solving after a change gives the same result as solving the changed system from scratch.
+/// </summary>
 public sealed class ChangedSystemTests
 {
     private const int Systems = 1500;
@@ -18,9 +20,9 @@ public sealed class ChangedSystemTests
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
-            var changed = Change(target, RandomSystems.Create(seed + Systems), new Random(seed));
+            var changed = ApplyRandomChange(target, RandomSystems.Create(seed + Systems), new Random(seed));
             var before = new TargetIndex(target);
-            if (ChangedPart.Between(new NeedIndex(before), changed) is not { } part)
+            if (AffectedSubgraph.FromChange(new DependencyAdjacency(before), changed) is not { } part)
             {
                 continue;
             }
@@ -31,16 +33,16 @@ public sealed class ChangedSystemTests
             {
                 foreach (var (kept, anew) in Solve(before, mode).Zip(Solve(new TargetIndex(changed), mode)))
                 {
-                    var answers = kept.Families.Select(f => Names(f, kept.Event)).ToArray();
-                    var changedAnswers = kept.After(part, CancellationToken.None);
+                    var answers = kept.FamiliesByEntryPoint.Select(f => FormatFamily(f, kept.GetEvent)).ToArray();
+                    var changedAnswers = kept.SolveSubgraph(part, CancellationToken.None);
                     for (var e = 0; e < changedAnswers.Length; e++)
                     {
-                        var names = Names(changedAnswers[e], x => kept.Event(x, part));
-                        different += names == answers[part.EntryPoints[e]] ? 0 : 1;
-                        answers[part.EntryPoints[e]] = names;
+                        var names = FormatFamily(changedAnswers[e], x => kept.GetEvent(x, part));
+                        different += names == answers[part.OriginalEntryPointIndexes[e]] ? 0 : 1;
+                        answers[part.OriginalEntryPointIndexes[e]] = names;
                     }
 
-                    var expected = anew.Families.Select(f => Names(f, anew.Event));
+                    var expected = anew.FamiliesByEntryPoint.Select(f => FormatFamily(f, anew.GetEvent));
                     Assert.True(
                         expected.SequenceEqual(answers),
                         $"seed {seed} {mode}: [{string.Join("; ", expected)}] against [{string.Join("; ", answers)}]"
@@ -55,15 +57,20 @@ public sealed class ChangedSystemTests
         );
     }
 
-    private static KeptCutSets[] Solve(TargetIndex index, Mode mode)
+    private static IncrementalCutSetSolver[] Solve(TargetIndex index, OperationMode mode)
     {
-        var graph = FunctionGraphBuilder.Build(index, mode, Reading.Favourable);
+        var graph = FunctionGraphBuilder.Build(index, mode, AnalysisCase.BestCase);
         var order = new EvaluationOrder(graph, Enumerable.Range(0, graph.FunctionCount));
-        return [.. EventTable.All(index).Select(events => new KeptCutSets(graph, order, events, CancellationToken.None))];
+        return
+        [
+            .. FailureEventTable
+                .CreateAll(index)
+                .Select(events => new IncrementalCutSetSolver(graph, order, events, CancellationToken.None)),
+        ];
     }
 
-    /// <summary>One to three components or dependencies become those of another system.</summary>
-    private static DeploymentTarget Change(DeploymentTarget target, DeploymentTarget other, Random random)
+    /// <summary>Replaces one to three components or dependencies with those of another system.</summary>
+    private static DeploymentTarget ApplyRandomChange(DeploymentTarget target, DeploymentTarget other, Random random)
     {
         var ids = target.Components.Select(c => c.Id).Append("host:elsewhere").ToHashSet();
         Dependency[] fitting = [.. other.Dependencies.Where(d => ids.Contains(d.From) && d.Targets.All(ids.Contains))];
@@ -109,7 +116,7 @@ public sealed class ChangedSystemTests
             var target = RandomSystems.Create(seed);
             target = target with
             {
-                Components = [.. target.Components.Select(c => c with { Placements = [], Instances = Count.Exactly(1) })],
+                Components = [.. target.Components.Select(c => c with { Placements = [], Instances = Count.FromExact(1) })],
             };
             var changed = target;
             for (var i = random.Next(1, 3); i > 0; i--)
@@ -117,32 +124,43 @@ public sealed class ChangedSystemTests
                 var id = target.Components[random.Next(target.Components.Length)].Id;
                 changed = random.Next(3) switch
                 {
-                    0 => ModelChanges.RunAtLeast(2, changed, id),
-                    1 => ModelChanges.AddStandby(changed, id),
-                    _ => ModelChanges.MakeQuorum(changed, id),
+                    0 => TargetTransforms.ScaleToAtLeast(2, changed, id),
+                    1 => TargetTransforms.AddStandby(changed, id),
+                    _ => TargetTransforms.ConvertToQuorumCluster(changed, id),
                 };
             }
 
-            var kept = new KeptEstimates(new TargetIndex(target), AvailabilityFigures.Default, CancellationToken.None);
-            var anew = new KeptEstimates(new TargetIndex(changed), AvailabilityFigures.Default, CancellationToken.None);
-            var after = kept.After(changed);
-            Assert.Equal(anew.Today.Count, after.Count);
-            foreach (var (key, percent) in anew.Today)
+            var kept = new AvailabilityEstimateCache(
+                new TargetIndex(target),
+                AvailabilityDefaults.Default,
+                CancellationToken.None
+            );
+            var anew = new AvailabilityEstimateCache(
+                new TargetIndex(changed),
+                AvailabilityDefaults.Default,
+                CancellationToken.None
+            );
+            var after = kept.EstimateAfterChange(changed);
+            Assert.Equal(anew.BaselinePercentages.Count, after.Count);
+            foreach (var (key, percent) in anew.BaselinePercentages)
             {
                 Assert.Equal(percent, after[key], 1e-8);
-                wins += percent > kept.Today[key] ? 1 : 0;
-                losses += percent < kept.Today[key] ? 1 : 0;
+                wins += percent > kept.BaselinePercentages[key] ? 1 : 0;
+                losses += percent < kept.BaselinePercentages[key] ? 1 : 0;
             }
         }
 
         Assert.True(wins > 100, $"{wins} wins, {losses} losses");
     }
 
-    private static string Names(CutFamily family, Func<int, FailureEvent> eventOf)
+    private static string FormatFamily(CutSetFamily family, Func<int, FailureEvent> eventOf)
     {
         string Name(int e) => $"{eventOf(e).Class}:{eventOf(e).NodeId}:{eventOf(e).Role}";
         var pairs = family.Pairs.Select(p =>
-            string.Join(" + ", new[] { Name(CutFamily.First(p)), Name(CutFamily.Second(p)) }.Order(StringComparer.Ordinal))
+            string.Join(
+                " + ",
+                new[] { Name(CutSetFamily.GetFirstEvent(p)), Name(CutSetFamily.GetSecondEvent(p)) }.Order(StringComparer.Ordinal)
+            )
         );
         return string.Join(", ", family.Singles.Select(Name).Concat(pairs).Order(StringComparer.Ordinal));
     }

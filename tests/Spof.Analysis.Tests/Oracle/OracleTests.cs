@@ -7,21 +7,23 @@ public sealed class OracleTests
     private const int Systems = 20_000;
 
     [Fact]
-    public void Cut_sets_and_verdicts_equal_those_of_the_definition_on_random_systems()
+    public void Cut_sets_and_their_certainty_match_the_reference_model_on_random_systems()
     {
         var (certain, possible, pairs) = (0, 0, 0);
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
-            var oracle = new BruteForce(target);
-            foreach (var answer in Analyse(target).EntryPoints)
+            var oracle = new BruteForceCutSetSolver(target);
+            foreach (var answer in Analyze(target).EntryPoints)
             {
                 var entryPoint = target.EntryPoints.Single(e => e.Id == answer.EntryPointId);
                 string[] actual =
                 [
-                    .. answer.CutSets.Select(c => $"{BruteForce.Name(c.Events)} {c.Verdict}").Order(StringComparer.Ordinal),
+                    .. answer
+                        .CutSets.Select(c => $"{BruteForceCutSetSolver.FormatEvents(c.Events)} {c.Verdict}")
+                        .Order(StringComparer.Ordinal),
                 ];
-                var expected = oracle.CutSets(entryPoint, answer.Mode);
+                var expected = oracle.FormatCutSets(entryPoint, answer.Mode);
                 if (!expected.SequenceEqual(actual))
                 {
                     Assert.Fail(
@@ -30,13 +32,13 @@ public sealed class OracleTests
                     );
                 }
 
-                certain += answer.CutSets.Count(c => c.Verdict == Verdict.Certain);
-                possible += answer.CutSets.Count(c => c.Verdict == Verdict.Possible);
+                certain += answer.CutSets.Count(c => c.Verdict == OutageCertainty.Certain);
+                possible += answer.CutSets.Count(c => c.Verdict == OutageCertainty.Possible);
                 pairs += answer.CutSets.Count(c => c.Order == 2);
             }
         }
 
-        // The systems must really exercise the question.
+        // Verify that the random systems cover the interesting cases.
         Assert.True(
             certain > Systems && possible > Systems && pairs > Systems,
             $"{certain} certain, {possible} possible, {pairs} pairs"
@@ -44,14 +46,14 @@ public sealed class OracleTests
     }
 
     [Fact]
-    public void What_a_finding_stops_and_spares_equals_what_trying_the_loss_out_shows()
+    public void The_impact_of_a_finding_matches_a_simulation_of_its_failure()
     {
         var exact = new Dictionary<string, int>();
         var notKnown = 0;
         for (var seed = 0; seed < 1500; seed++)
         {
             var target = RandomSystems.Create(seed);
-            var assessment = AnalyseSystem(target);
+            var assessment = AnalyzeSystem(target);
             var ofPrimaries = assessment
                 .Targets[0]
                 .EntryPoints.SelectMany(a => a.CutSets)
@@ -59,17 +61,23 @@ public sealed class OracleTests
                 .Where(e => e.Role is not null)
                 .Select(e => e.NodeId)
                 .ToHashSet();
-            foreach (var finding in assessment.Findings.Where(f => f.Class is not null && f.Modes is not [Mode.Start]))
+            foreach (var finding in assessment.Findings.Where(f => f.Class is not null && f.Modes is not [OperationMode.Start]))
             {
                 string[] nodes = finding.Nodes.IsEmpty ? [finding.NodeId] : [.. finding.Nodes.Distinct()];
-                var tried = WhatIf.Lose(assessment.System, target.Id, nodes);
+                var tried = FailureSimulator.SimulateFailure(assessment.System, target.Id, nodes);
                 var stops =
-                    finding.Verdict == Verdict.Certain
-                        ? tried.Stops
-                        : [.. target.EntryPoints.Select(e => e.Id).Except(tried.Survives).Except(NotKnown(tried))];
+                    finding.Verdict == OutageCertainty.Certain
+                        ? tried.DownEntryPointIds
+                        :
+                        [
+                            .. target
+                                .EntryPoints.Select(e => e.Id)
+                                .Except(tried.SurvivingEntryPointIds)
+                                .Except(ListUnknownEntryPoints(tried)),
+                        ];
                 var where = $"seed {seed}, {finding.RuleId} {finding.NodeId}: ";
 
-                // Losing one copy, or an unnamed domain, is less than losing all of the component.
+                // The failure of one replica or of an unnamed domain is smaller than the failure of the whole component.
                 var isAll =
                     nodes.All(n => n.StartsWith("domain:", StringComparison.Ordinal))
                     || (
@@ -81,9 +89,9 @@ public sealed class OracleTests
                 {
                     exact[finding.RuleId] = exact.GetValueOrDefault(finding.RuleId) + 1;
                     Assert.Equal(where + Join(stops), where + Join(finding.Stops));
-                    Assert.Equal(where + Join(tried.Survives), where + Join(finding.Survives));
+                    Assert.Equal(where + Join(tried.SurvivingEntryPointIds), where + Join(finding.Survives));
                     Assert.Equal(
-                        where + Join(target.EntryPoints.Select(e => e.Id).Except(stops).Except(tried.Survives)),
+                        where + Join(target.EntryPoints.Select(e => e.Id).Except(stops).Except(tried.SurvivingEntryPointIds)),
                         where + Join(finding.NotKnown)
                     );
                     notKnown += finding.NotKnown.Length;
@@ -91,7 +99,7 @@ public sealed class OracleTests
                 else
                 {
                     Assert.Equal(where, where + Join(finding.Stops.Except(stops)));
-                    Assert.Equal(where, where + Join(tried.Survives.Except(finding.Survives)));
+                    Assert.Equal(where, where + Join(tried.SurvivingEntryPointIds.Except(finding.Survives)));
                 }
             }
         }
@@ -105,11 +113,12 @@ public sealed class OracleTests
         static string Join(IEnumerable<string> ids) => string.Join(' ', ids.Order(StringComparer.Ordinal));
     }
 
-    private static IEnumerable<string> NotKnown(WhatIfResult result) => result.NotKnown.Select(o => o.EntryPointId);
+    private static IEnumerable<string> ListUnknownEntryPoints(FailureSimulationResult result) =>
+        result.UnknownEntryPoints.Select(o => o.EntryPointId);
 
-    /// <summary>An open call is one more need of unknown strength of everything that it can lead to.</summary>
+    /// <summary>An unresolved call acts as a dependency of unknown strength on everything that it can reach.</summary>
     [Fact]
-    public void An_entry_point_goes_on_where_it_would_whatever_its_open_calls_lead_to()
+    public void An_entry_point_stays_up_only_if_it_does_for_every_target_of_its_unresolved_calls()
     {
         var (open, goesOn) = (0, 0);
         for (var seed = 0; seed < 800; seed++)
@@ -131,28 +140,28 @@ public sealed class OracleTests
                     {
                         From = call.From,
                         Targets = [to.Id],
-                        Strength = Strength.Unknown,
+                        Strength = DependencyStrength.Unknown,
                     },
                 ],
             };
             foreach (var lost in target.Components.Select(c => c.Id).Concat(target.Domains.Select(d => d.Id)))
             {
                 var told = Lose(target, lost);
-                var known = Lose(target with { Unlinked = [] }, lost).Survives;
-                var expected = Lose(worst, lost).Survives;
+                var known = Lose(target with { Unlinked = [] }, lost).SurvivingEntryPointIds;
+                var expected = Lose(worst, lost).SurvivingEntryPointIds;
                 Assert.Equal(
                     $"seed {seed}, {lost}: {string.Join(' ', expected)}",
-                    $"seed {seed}, {lost}: {string.Join(' ', told.Survives)}"
+                    $"seed {seed}, {lost}: {string.Join(' ', told.SurvivingEntryPointIds)}"
                 );
-                Assert.Equal(known.Except(expected), NotKnown(told));
-                (open, goesOn) = (open + told.NotKnown.Length, goesOn + expected.Length);
+                Assert.Equal(known.Except(expected), ListUnknownEntryPoints(told));
+                (open, goesOn) = (open + told.UnknownEntryPoints.Length, goesOn + expected.Length);
             }
         }
 
         Assert.True(open > 300 && goesOn > 300, $"{open} open, {goesOn} go on");
 
-        static WhatIfResult Lose(DeploymentTarget target, string id) =>
-            WhatIf.Lose(
+        static FailureSimulationResult Lose(DeploymentTarget target, string id) =>
+            FailureSimulator.SimulateFailure(
                 new SystemModel
                 {
                     Name = "s",
@@ -165,16 +174,16 @@ public sealed class OracleTests
     }
 
     [Fact]
-    public void Domains_are_told_where_they_are_news_by_the_definition()
+    public void Domains_are_reported_if_the_reference_model_shows_an_independent_cause()
     {
         var told = 0;
         for (var seed = 0; seed < 1500; seed++)
         {
             var target = RandomSystems.Create(seed);
-            var oracle = new BruteForce(target);
-            var assessment = AnalyseSystem(target);
+            var oracle = new BruteForceCutSetSolver(target);
+            var assessment = AnalyzeSystem(target);
             var expected = new SortedSet<string>(StringComparer.Ordinal);
-            foreach (var answer in assessment.Targets[0].EntryPoints.Where(a => a.Mode != Mode.Start))
+            foreach (var answer in assessment.Targets[0].EntryPoints.Where(a => a.Mode != OperationMode.Start))
             {
                 var entryPoint = target.EntryPoints.Single(e => e.Id == answer.EntryPointId);
                 foreach (
@@ -183,7 +192,7 @@ public sealed class OracleTests
                     )
                 )
                 {
-                    if (oracle.IsNews(entryPoint, answer.Mode, cut.Events[0], cut.Verdict == Verdict.Certain))
+                    if (oracle.IsIndependentCause(entryPoint, answer.Mode, cut.Events[0], cut.Verdict == OutageCertainty.Certain))
                     {
                         expected.Add(cut.Events[0].NodeId);
                     }
@@ -205,12 +214,12 @@ public sealed class OracleTests
     }
 
     [Fact]
-    public void Every_witness_is_a_way_over_dependencies_and_every_possible_set_says_what_is_unknown()
+    public void Every_witness_is_a_dependency_path_and_every_possible_cut_set_names_its_unknown()
     {
         for (var seed = 0; seed < 2000; seed++)
         {
             var target = RandomSystems.Create(seed);
-            foreach (var answer in Analyse(target).EntryPoints)
+            foreach (var answer in Analyze(target).EntryPoints)
             {
                 foreach (var cut in answer.CutSets)
                 {
@@ -218,11 +227,13 @@ public sealed class OracleTests
                     for (var i = 0; i + 1 < cut.Witness.Length; i++)
                     {
                         Assert.Contains(target.Dependencies, d =>
-                            d.From == cut.Witness[i + 1] && d.Targets.Contains(cut.Witness[i]) && d.Strength != Strength.Soft
+                            d.From == cut.Witness[i + 1]
+                            && d.Targets.Contains(cut.Witness[i])
+                            && d.Strength != DependencyStrength.Soft
                         );
                     }
 
-                    Assert.Equal(cut.Verdict == Verdict.Possible, cut.Unknowns.Length > 0);
+                    Assert.Equal(cut.Verdict == OutageCertainty.Possible, cut.Unknowns.Length > 0);
                     if (cut.Events.All(e => e.Class <= FailureClass.ThirdParty))
                     {
                         Assert.Contains(cut.Witness[0], cut.Events.Select(e => e.NodeId));
@@ -232,17 +243,17 @@ public sealed class OracleTests
         }
     }
 
-    internal static TargetAssessment Analyse(DeploymentTarget target) => AnalyseSystem(target).Targets[0];
+    internal static TargetAssessment Analyze(DeploymentTarget target) => AnalyzeSystem(target).Targets[0];
 
-    private static Assessment AnalyseSystem(DeploymentTarget target) =>
-        SystemAnalyzer.Analyse(
+    private static Assessment AnalyzeSystem(DeploymentTarget target) =>
+        SystemAnalyzer.Analyze(
             new SystemModel
             {
                 Name = "s",
                 Environment = "Production",
                 Targets = [target],
             },
-            new AnalysisOptions { Advice = false, Availability = false },
+            new AnalysisOptions { ShouldRecommendFixes = false, ShouldEstimateAvailability = false },
             CancellationToken.None
         );
 }

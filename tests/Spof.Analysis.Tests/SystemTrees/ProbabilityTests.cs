@@ -7,53 +7,55 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.SystemTrees;
 
-/// <summary>With all classes of events together, the fault tree must give the exact probability of the definition.</summary>
+/// <summary>Tests that the fault tree with all event classes gives exactly the probability of the reference model.</summary>
 public sealed class ProbabilityTests
 {
     private const int Systems = 1500;
 
     [Fact]
-    public void The_probability_of_being_down_is_that_of_all_states_tried_out()
+    public void The_outage_probability_matches_an_enumeration_of_all_states()
     {
         var (asked, withDomains, withPrimary, withRungs) = (0, 0, 0, 0);
         for (var seed = 0; seed < Systems; seed++)
         {
-            var target = Small(RandomSystems.Create(seed), seed);
+            var target = CreateEnumerableTarget(RandomSystems.Create(seed), seed);
             if (target is null)
             {
                 continue;
             }
 
-            var definition = new DownByDefinition(target);
-            var oracle = new ProbabilityByDefinition(definition, id => Sixteenths(id, seed));
+            var definition = new ReferenceFailureModel(target);
+            var oracle = new ReferenceProbabilityCalculator(definition, id => GetSixteenths(id, seed));
             var index = new TargetIndex(target);
             foreach (
                 var (mode, reading) in new[]
                 {
-                    (Mode.Read, Reading.Favourable),
-                    (Mode.Write, Reading.Favourable),
-                    (Mode.Write, Reading.Unfavourable),
+                    (OperationMode.Read, AnalysisCase.BestCase),
+                    (OperationMode.Write, AnalysisCase.BestCase),
+                    (OperationMode.Write, AnalysisCase.WorstCase),
                 }
             )
             {
                 var system = SystemTree.FromGraph(
                     FunctionGraphBuilder.Build(index, mode, reading),
-                    EventScope.Everything & ~EventScope.OnDemand
+                    EventScope.Everything & ~EventScope.AvailabilityOnly
                 );
                 for (var e = 0; e < target.EntryPoints.Length; e++)
                 {
-                    var below = system.Below(e);
-                    var expected = oracle.Of(target.EntryPoints[e], mode, reading == Reading.Favourable);
-                    var tree = below.WithProbabilities([.. below.Events.Select(x => Probability(x, seed))]);
-                    var actual = FaultTreeSolution.Solve(tree, new FaultTreeOptions { CutSets = false }).Probability!.Value;
+                    var below = system.GetEntryPointTree(e);
+                    var expected = oracle.ComputeProbability(target.EntryPoints[e], mode, reading == AnalysisCase.BestCase);
+                    var tree = below.WithProbabilities([.. below.Events.Select(x => GetProbability(x, seed))]);
+                    var actual = FaultTreeSolution
+                        .Solve(tree, new FaultTreeOptions { ShouldFindCutSets = false })
+                        .Probability!.Value;
                     Assert.True(
                         Math.Abs(expected - actual) < 1e-12,
                         $"seed {seed}, {mode}, {reading}, entry point {e}: {expected} expected, {actual} found"
                     );
                     asked++;
                     withDomains += below.Events.Any(x => x.Kind == SystemEventKind.Domain) ? 1 : 0;
-                    withPrimary += below.Events.Any(x => x.Rung.WithPrimary) ? 1 : 0;
-                    withRungs += below.Events.Any(x => x.Rung.LostBefore > 0) ? 1 : 0;
+                    withPrimary += below.Events.Any(x => x.InstanceStep.IsAfterPrimaryFailure) ? 1 : 0;
+                    withRungs += below.Events.Any(x => x.InstanceStep.PreviousFailedCount > 0) ? 1 : 0;
                 }
             }
         }
@@ -64,19 +66,21 @@ public sealed class ProbabilityTests
         );
     }
 
-    private static double Probability(SystemEvent e, int seed)
+    private static double GetProbability(SystemEvent e, int seed)
     {
-        var q = Sixteenths(e.Failure.NodeId, seed) / 16.0;
-        return e.Kind == SystemEventKind.Instances ? RungProbability.ProbabilityOfRung(e.Rung, q) : q;
+        var q = GetSixteenths(e.Failure.NodeId, seed) / 16.0;
+        return e.Kind == SystemEventKind.Instances
+            ? InstanceThresholdProbability.ComputeIncrementalProbability(e.InstanceStep, q)
+            : q;
     }
 
-    private static int Sixteenths(string id, int seed) => 1 + ((id[^1] + (3 * id.Length) + seed) % 9);
+    private static int GetSixteenths(string id, int seed) => 1 + ((id[^1] + (3 * id.Length) + seed) % 9);
 
     /// <summary>
-    /// Few enough states to try out, each number of instances known, and as many instances as the domains say; null where the random system
-    /// is none like that. An unnamed domain stands for no certain number of instances, so there is none.
+    /// Returns a system that has few enough states to enumerate, known instance counts that match its domains, and no unnamed
+    /// domain, whose instance count would be uncertain. Returns null if the random system does not qualify.
     /// </summary>
-    private static DeploymentTarget? Small(DeploymentTarget target, int seed)
+    private static DeploymentTarget? CreateEnumerableTarget(DeploymentTarget target, int seed)
     {
         var random = new Random(seed);
         var components = target
@@ -87,8 +91,8 @@ public sealed class ProbabilityTests
                 var n = placement?.Shares.Sum(s => s.Instances) ?? random.Next(1, 4);
                 return c with
                 {
-                    Instances = Count.Exactly(c.Kind == ComponentKind.ThirdParty ? 1 : n),
-                    Required = Count.Exactly(random.Next(1, n + 1)),
+                    Instances = Count.FromExact(c.Kind == ComponentKind.ThirdParty ? 1 : n),
+                    Required = Count.FromExact(random.Next(1, n + 1)),
                     Placements = placement is null ? [] : [placement],
                 };
             })

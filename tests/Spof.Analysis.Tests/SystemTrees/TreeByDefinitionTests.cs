@@ -6,48 +6,48 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.SystemTrees;
 
-/// <summary>The fault tree of a system must say "down" for the same losses as the definition, however many there are.</summary>
+/// <summary>Tests that the fault tree of a system and the reference model agree on "down" for any number of failures.</summary>
 public sealed class TreeByDefinitionTests
 {
     private const int Systems = 1500;
     private const int LossesTried = 4;
 
     [Fact]
-    public void Any_losses_of_one_class_bring_down_the_same_entry_points()
+    public void Any_failures_of_one_class_take_down_the_same_entry_points_as_in_the_reference_model()
     {
         var (down, up) = (0, 0);
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
-            var definition = new DownByDefinition(target);
+            var definition = new ReferenceFailureModel(target);
             var index = new TargetIndex(target);
             var random = new Random(seed);
-            foreach (var mode in Enum.GetValues<Mode>())
+            foreach (var mode in Enum.GetValues<OperationMode>())
             {
-                foreach (var reading in Enum.GetValues<Reading>())
+                foreach (var reading in Enum.GetValues<AnalysisCase>())
                 {
                     var graph = FunctionGraphBuilder.Build(index, mode, reading);
-                    foreach (var universe in Enum.GetValues<Universe>())
+                    foreach (var universe in Enum.GetValues<FailureScope>())
                     {
-                        var tree = SystemTree.FromGraph(graph, ScopeOfUniverse(universe));
+                        var tree = SystemTree.FromGraph(graph, GetEventScope(universe));
                         for (var i = 0; i < LossesTried; i++)
                         {
                             var lost =
-                                universe == Universe.Instances
-                                    ? SomeInstances(random, definition, reading == Reading.Favourable)
-                                    : SomeDomains(random, definition, Enum.Parse<FailureClass>(universe.ToString()[..^1]));
+                                universe == FailureScope.Instances
+                                    ? PickFailedInstances(random, definition, reading == AnalysisCase.BestCase)
+                                    : PickFailedDomains(random, definition, Enum.Parse<FailureClass>(universe.ToString()[..^1]));
                             for (var e = 0; lost.Length > 0 && e < target.EntryPoints.Length; e++)
                             {
                                 var expected = definition.IsDown(
                                     target.EntryPoints[e],
                                     mode,
                                     lost,
-                                    reading == Reading.Favourable
+                                    reading == AnalysisCase.BestCase
                                 );
                                 (down, up) = expected ? (down + 1, up) : (down, up + 1);
                                 Assert.True(
-                                    expected == IsDown(tree.Below(e), lost),
-                                    $"seed {seed}, {mode}, {reading}, {universe}, entry point {e}: {BruteForce.Name(lost)} should {(expected ? "" : "not ")}stop it"
+                                    expected == IsDown(tree.GetEntryPointTree(e), lost),
+                                    $"seed {seed}, {mode}, {reading}, {universe}, entry point {e}: {BruteForceCutSetSolver.FormatEvents(lost)} should {(expected ? "" : "not ")}stop it"
                                 );
                             }
                         }
@@ -59,14 +59,15 @@ public sealed class TreeByDefinitionTests
         Assert.True(down > 10 * Systems && up > 10 * Systems, $"{down} down, {up} up");
     }
 
-    private static FailureEvent[] SomeInstances(Random random, DownByDefinition definition, bool favourable)
+    private static FailureEvent[] PickFailedInstances(Random random, ReferenceFailureModel definition, bool favourable)
     {
         var lost = new List<FailureEvent>();
         foreach (var component in definition.Target.Components.Where(c => c.CanFail))
         {
             var failureClass = component.Kind == ComponentKind.ThirdParty ? FailureClass.ThirdParty : FailureClass.Instance;
-            var n = failureClass == FailureClass.ThirdParty ? 1 : DownByDefinition.Numbers(component, favourable).N;
-            if (failureClass == FailureClass.Instance && DownByDefinition.HasPrimary(component))
+            var n =
+                failureClass == FailureClass.ThirdParty ? 1 : ReferenceFailureModel.GetInstanceCounts(component, favourable).N;
+            if (failureClass == FailureClass.Instance && ReferenceFailureModel.HasPrimary(component))
             {
                 n--;
                 if (random.Next(3) == 0)
@@ -85,7 +86,7 @@ public sealed class TreeByDefinitionTests
         return [.. lost];
     }
 
-    private static FailureEvent[] SomeDomains(Random random, DownByDefinition definition, FailureClass kind)
+    private static FailureEvent[] PickFailedDomains(Random random, ReferenceFailureModel definition, FailureClass kind)
     {
         var unnamed = definition
             .Target.Components.Where(c =>
@@ -117,16 +118,16 @@ public sealed class TreeByDefinitionTests
             isDown[below.Events.Length + g] = gate.Children.Count(c => isDown[c]) >= gate.Threshold;
         }
 
-        return isDown[below.Tree.Top];
+        return isDown[below.Tree.TopNode];
     }
 
-    /// <summary>What can be lost in one question for cut sets.</summary>
-    private static EventScope ScopeOfUniverse(Universe universe) =>
+    /// <summary>Returns the events that can fail in one cut set query.</summary>
+    private static EventScope GetEventScope(FailureScope universe) =>
         universe switch
         {
-            Universe.Instances => EventScope.Instances,
-            Universe.Hosts => EventScope.Hosts,
-            Universe.Zones => EventScope.Zones,
+            FailureScope.Instances => EventScope.Instances,
+            FailureScope.Hosts => EventScope.Hosts,
+            FailureScope.Zones => EventScope.Zones,
             _ => EventScope.Regions,
         };
 }

@@ -3,16 +3,16 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Benchmarks.Compilers;
 
-/// <summary>Reads what the compiler prints with <c>/reportanalyzer</c>: seconds by assembly, and below each by analyzer.</summary>
+/// <summary>Parses the compiler's <c>/reportanalyzer</c> output, which lists seconds by assembly and by analyzer.</summary>
 internal static partial class AnalyzerReport
 {
-    /// <summary>Seconds by assembly, and by analyzer and rules for those assemblies that are asked for.</summary>
+    /// <summary>Adds the seconds of each assembly, and of each analyzer and its rules for the selected assemblies.</summary>
     public static void Add(string output, Dictionary<string, double> seconds, Func<string, bool> inDetail)
     {
         var assembly = "";
         foreach (var line in output.Split('\n').Select(l => l.TrimEnd('\r')))
         {
-            if (Row().Match(line) is not { Success: true } row)
+            if (GetRowRegex().Match(line) is not { Success: true } row)
             {
                 continue;
             }
@@ -35,5 +35,5 @@ internal static partial class AnalyzerReport
     }
 
     [GeneratedRegex(@"^\s*(?<seconds><?\d+\.\d+)\s+(?:<?\d+|<\s*\d+)\s+(?<name>\S.*)$")]
-    private static partial Regex Row();
+    private static partial Regex GetRowRegex();
 }

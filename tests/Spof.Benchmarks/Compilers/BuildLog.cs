@@ -4,10 +4,10 @@ using Microsoft.CodeAnalysis;
 
 namespace Spof.Benchmarks.Compilers;
 
-/// <summary>Reads the calls of the C# compiler out of a binary log.</summary>
+/// <summary>Reads the C# compiler invocations from a binary log.</summary>
 internal static class BuildLog
 {
-    public static IReadOnlyList<CompilerCall> Calls(string log)
+    public static IReadOnlyList<CompilerCall> ReadCompilerCalls(string log)
     {
         var folders = new Dictionary<int, string>();
         var calls = new List<CompilerCall>();
@@ -19,14 +19,14 @@ internal static class BuildLog
             }
             else if (record.Args is TaskCommandLineEventArgs { TaskName: "Csc", BuildEventContext: { } called } call)
             {
-                calls.Add(new CompilerCall(folders[called.ProjectContextId], Arguments(call.CommandLine)));
+                calls.Add(new CompilerCall(folders[called.ProjectContextId], ParseArguments(call.CommandLine)));
             }
         }
 
         return calls;
     }
 
-    private static IReadOnlyList<string> Arguments(string commandLine)
+    private static IReadOnlyList<string> ParseArguments(string commandLine)
     {
         var words = CommandLineParser.SplitCommandLineIntoArguments(commandLine, removeHashComments: false).ToArray();
         var compiler = Array.FindIndex(words, w =>

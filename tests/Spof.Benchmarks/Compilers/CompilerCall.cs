@@ -1,27 +1,30 @@
 namespace Spof.Benchmarks.Compilers;
 
-/// <summary>One call of the C# compiler as a build made it.</summary>
-/// <param name="Folder">Folder of the project, where the compiler runs.</param>
-/// <param name="Arguments">What followed the compiler's name.</param>
+/// <summary>Represents one invocation of the C# compiler by a build.</summary>
+/// <param name="Folder">The project folder, in which the compiler runs.</param>
+/// <param name="Arguments">The command-line arguments.</param>
 internal sealed record CompilerCall(string Folder, IReadOnlyList<string> Arguments)
 {
-    /// <summary>The same call without what a package brings to it: its analyzers, configuration and additional files.</summary>
-    /// <param name="packages">Ids of packages; they are folders of the package folder.</param>
-    public CompilerCall Without(params IReadOnlyList<string> packages) =>
+    /// <summary>Returns a copy without the analyzers, configuration and additional files of the given packages.</summary>
+    /// <param name="packages">The package IDs, which are folder names in the package folder.</param>
+    public CompilerCall WithoutPackages(params IReadOnlyList<string> packages) =>
         this with
         {
-            Arguments = [.. Arguments.Where(a => !packages.Any(p => IsOf(p, a)))],
+            Arguments = [.. Arguments.Where(a => !packages.Any(p => IsFromPackage(p, a)))],
         };
 
-    /// <summary>The same call with the analyzers of one package alone.</summary>
-    public CompilerCall WithOnly(string package) =>
+    /// <summary>Returns a copy with only the analyzers of one package.</summary>
+    public CompilerCall WithOnlyPackage(string package) =>
         this with
         {
-            Arguments = [.. Arguments.Where(a => !a.StartsWith("/analyzer:", StringComparison.Ordinal) || IsOf(package, a))],
+            Arguments =
+            [
+                .. Arguments.Where(a => !a.StartsWith("/analyzer:", StringComparison.Ordinal) || IsFromPackage(package, a)),
+            ],
         };
 
-    public CompilerCall With(params IReadOnlyList<string> more) => this with { Arguments = [.. Arguments, .. more] };
+    public CompilerCall WithArguments(params IReadOnlyList<string> more) => this with { Arguments = [.. Arguments, .. more] };
 
-    private static bool IsOf(string package, string argument) =>
+    private static bool IsFromPackage(string package, string argument) =>
         argument.StartsWith('/') && argument.Replace('\\', '/').Contains($"/{package}/", StringComparison.OrdinalIgnoreCase);
 }

@@ -4,15 +4,15 @@ using System.Text;
 namespace Spof.Benchmarks.Compilers;
 
 /// <summary>
-/// A compiler server of our own, as a build uses one: what it has compiled and what the runtime has prepared serves the next project. It is
-/// told apart from those of others by the name of its pipe.
+/// A dedicated compiler server with a unique pipe name. As in a build, its caches and JIT-compiled code are reused for the next
+/// project.
 /// </summary>
 internal sealed class CompilerServer(string compiler) : IDisposable
 {
     private readonly string _pipe = "spof-" + Guid.NewGuid().ToString("N");
     private Process? _process;
 
-    /// <summary>User and system time of the server so far; what the clients use to ask it is left out.</summary>
+    /// <summary>The user and system time of the server so far, excluding the time of its clients.</summary>
     public double CpuSeconds
     {
         get
@@ -22,7 +22,7 @@ internal sealed class CompilerServer(string compiler) : IDisposable
         }
     }
 
-    /// <returns>What the compiler printed.</returns>
+    /// <returns>The compiler's output.</returns>
     public async Task<string> CompileAsync(CompilerCall call)
     {
         var response = Path.GetTempFileName();
@@ -52,7 +52,7 @@ internal sealed class CompilerServer(string compiler) : IDisposable
                 throw new InvalidOperationException($"The compiler ended with {process.ExitCode} in {call.Folder}:\n{output}");
             }
 
-            _process ??= Find();
+            _process ??= FindServerProcess();
             return output;
         }
         finally
@@ -67,16 +67,16 @@ internal sealed class CompilerServer(string compiler) : IDisposable
         _process?.Dispose();
     }
 
-    private Process Find() =>
+    private Process FindServerProcess() =>
         Directory
             .EnumerateDirectories("/proc")
             .Select(d => int.TryParse(Path.GetFileName(d), out var id) ? id : 0)
-            .Where(id => id > 0 && CommandLine(id).Contains("-pipename:" + _pipe, StringComparison.Ordinal))
+            .Where(id => id > 0 && ReadCommandLine(id).Contains("-pipename:" + _pipe, StringComparison.Ordinal))
             .Select(Process.GetProcessById)
             .FirstOrDefault()
         ?? throw new InvalidOperationException("The compiler compiled by itself: it could not start its server.");
 
-    private static string CommandLine(int process)
+    private static string ReadCommandLine(int process)
     {
         try
         {

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace Spof.Benchmarks.Compilers;
 
-/// <summary>Asks for operations as the rules do, and does nothing with them.</summary>
+/// <summary>An analyzer that registers for operations as the rules do, but does nothing with them.</summary>
 #pragma warning disable RS1036, RS1038, RS1041, RS2008 // No compiler loads it.
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 internal sealed class IdleAnalyzer : DiagnosticAnalyzer

@@ -2,10 +2,10 @@ using System.Diagnostics;
 
 namespace Spof.Benchmarks.Compilers;
 
-/// <summary>The SDK that a build in the current folder uses.</summary>
+/// <summary>Locates the SDK that a build in the current folder uses.</summary>
 internal static class Sdk
 {
-    public static string Folder()
+    public static string FindFolder()
     {
         using var process = Process.Start(new ProcessStartInfo("dotnet", ["--info"]) { RedirectStandardOutput = true })!;
         var text = process.StandardOutput.ReadToEnd();

@@ -1,6 +1,6 @@
 namespace Spof.Benchmarks.Generation;
 
-/// <summary>Project, solution and property files.</summary>
+/// <summary>Generates project, solution and property files.</summary>
 internal static class BuildTemplates
 {
     public const string Properties = """
@@ -16,8 +16,8 @@ internal static class BuildTemplates
 
     public const string NoTargets = "<Project />";
 
-    /// <param name="analyzers">Id and version of analyzer packages that every project gets.</param>
-    public static string Packages(IEnumerable<(string Id, string Version)> analyzers) =>
+    /// <param name="analyzers">The ID and version of the analyzer packages that every project references.</param>
+    public static string CreatePackageProps(IEnumerable<(string Id, string Version)> analyzers) =>
         $"""
             <Project>
               <PropertyGroup>
@@ -44,43 +44,43 @@ internal static class BuildTemplates
         </Project>
         """;
 
-    public static string Library(IEnumerable<string> references) =>
+    public static string CreateLibraryProject(IEnumerable<string> references) =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <ItemGroup>
-            {References(references)}
+            {FormatReferences(references)}
               </ItemGroup>
             </Project>
             """;
 
-    public static string Infrastructure(IEnumerable<string> references) =>
+    public static string CreateInfrastructureProject(IEnumerable<string> references) =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <ItemGroup>
                 <FrameworkReference Include="Microsoft.AspNetCore.App" />
                 <PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" />
                 <PackageReference Include="StackExchange.Redis" />
-            {References(references)}
+            {FormatReferences(references)}
               </ItemGroup>
             </Project>
             """;
 
-    public static string WebService(IEnumerable<string> references) =>
+    public static string CreateWebServiceProject(IEnumerable<string> references) =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <ItemGroup>
-            {References(references)}
+            {FormatReferences(references)}
               </ItemGroup>
             </Project>
             """;
 
-    public static string Solution(IEnumerable<string> projects) =>
+    public static string CreateSolution(IEnumerable<string> projects) =>
         $"""
             <Solution>
             {string.Join('\n', projects.Select(p => $"""  <Project Path="{p}" />"""))}
             </Solution>
             """;
 
-    private static string References(IEnumerable<string> names) =>
+    private static string FormatReferences(IEnumerable<string> names) =>
         string.Join('\n', names.Select(n => $"""    <ProjectReference Include="../{n}/{n}.csproj" />"""));
 }

@@ -4,19 +4,19 @@ using System.Text;
 namespace Spof.Benchmarks.Generation;
 
 /// <summary>
-/// Writes what a large cluster holds: a file for each namespace, in it services that call one another and a database, with their
-/// configuration and some of them with an ingress.
+/// Writes the manifests of a large cluster. Each namespace has one file with services that call one another and a database, their
+/// configuration, and ingresses for some of them.
 /// </summary>
 internal static class ClusterDump
 {
     private const int ServicesOfNamespace = 300;
 
-    /// <summary>Of so many services one is the database of the others.</summary>
+    /// <summary>The number of services in a group, one of which is the database of the others.</summary>
     private const int Group = 10;
 
     private static readonly string[] Names = ["orders", "billing", "stock", "search", "mail", "ship", "audit", "offers"];
 
-    /// <returns>The number of documents, which is at least the wanted one.</returns>
+    /// <returns>The number of documents written, which is at least the requested number.</returns>
     public static int Write(string folder, int documents)
     {
         Directory.CreateDirectory(folder);
@@ -24,7 +24,7 @@ internal static class ClusterDump
         for (var space = 0; written < documents; space++)
         {
             var name = $"team-{space:000}";
-            string[] objects = [.. Enumerable.Range(0, ServicesOfNamespace).SelectMany(service => Objects(name, service))];
+            string[] objects = [.. Enumerable.Range(0, ServicesOfNamespace).SelectMany(service => CreateObjects(name, service))];
             File.WriteAllText(Path.Join(folder, name + ".yaml"), string.Join("---\n", objects));
             written += objects.Length;
         }
@@ -32,12 +32,12 @@ internal static class ClusterDump
         return written;
     }
 
-    private static IEnumerable<string> Objects(string space, int number)
+    private static IEnumerable<string> CreateObjects(string space, int number)
     {
-        var name = NameOf(number);
+        var name = GetName(number);
         var isDatabase = number % Group == Group - 1;
         var port = isDatabase ? 5432 : 8080;
-        yield return Workload(space, number, name, isDatabase, port);
+        yield return CreateWorkload(space, number, name, isDatabase, port);
         yield return $$"""
             apiVersion: v1
             kind: Service
@@ -95,7 +95,7 @@ internal static class ClusterDump
         }
     }
 
-    private static string Workload(string space, int number, string name, bool isDatabase, int port)
+    private static string CreateWorkload(string space, int number, string name, bool isDatabase, int port)
     {
         var text = new StringBuilder(
             $$"""
@@ -142,7 +142,7 @@ internal static class ClusterDump
                 $$"""
                         env:
                         - name: DATABASE_HOST
-                          value: {{NameOf(number - (number % Group) + Group - 1)}}
+                          value: {{GetName(number - (number % Group) + Group - 1)}}
                         - name: LOG_LEVEL
                           valueFrom:
                             configMapKeyRef:
@@ -157,7 +157,7 @@ internal static class ClusterDump
                     CultureInfo.InvariantCulture,
                     $$"""
                             - name: UPSTREAM_URL
-                              value: http://{{NameOf(number - 1)}}.{{space}}.svc.cluster.local:8080
+                              value: http://{{GetName(number - 1)}}.{{space}}.svc.cluster.local:8080
 
                     """
                 );
@@ -167,5 +167,5 @@ internal static class ClusterDump
         return text.ToString();
     }
 
-    private static string NameOf(int number) => $"{Names[number % Names.Length]}-{number:000}";
+    private static string GetName(int number) => $"{Names[number % Names.Length]}-{number:000}";
 }

@@ -4,8 +4,9 @@ using System.Text;
 namespace Spof.Benchmarks.Generation;
 
 /// <summary>
-/// Writes the repositories of a company, as manifests: ten workloads and fifty dependencies in each. Twenty repositories are one business area, in which each calls the one
-/// above it in a tree; all areas call ten repositories of a platform. Every second repository has an ingress, and some workloads run only once.
+/// Writes the repositories of a company as manifests, each with ten workloads and fifty dependencies. Twenty repositories form a
+/// business area, in which each calls its parent in a tree. All areas call ten platform repositories. Every second repository has
+/// an ingress, and some workloads have a single instance.
 /// </summary>
 internal static class CompanyGenerator
 {
@@ -13,7 +14,7 @@ internal static class CompanyGenerator
     private const int Area = 20;
     private const int Platform = 10;
 
-    /// <returns>The names of the repositories, which are folders.</returns>
+    /// <returns>The folder names of the repositories.</returns>
     public static string[] Write(string folder, int repositories)
     {
         var random = new Random(1);
@@ -23,20 +24,26 @@ internal static class CompanyGenerator
                 .Range(0, repositories)
                 .Select(number =>
                 {
-                    Directory.CreateDirectory(Path.Join(folder, NameOf(number)));
-                    File.WriteAllText(Path.Join(folder, NameOf(number), "CODEOWNERS"), $"* @company/area-{number / Area}\n");
-                    File.WriteAllText(Path.Join(folder, NameOf(number), "deploy.yaml"), Manifests(number, random));
-                    return NameOf(number);
+                    Directory.CreateDirectory(Path.Join(folder, GetRepositoryName(number)));
+                    File.WriteAllText(
+                        Path.Join(folder, GetRepositoryName(number), "CODEOWNERS"),
+                        $"* @company/area-{number / Area}\n"
+                    );
+                    File.WriteAllText(
+                        Path.Join(folder, GetRepositoryName(number), "deploy.yaml"),
+                        CreateManifests(number, random)
+                    );
+                    return GetRepositoryName(number);
                 }),
         ];
     }
 
-    private static string NameOf(int repository) => string.Create(CultureInfo.InvariantCulture, $"r{repository:0000}");
+    private static string GetRepositoryName(int repository) => string.Create(CultureInfo.InvariantCulture, $"r{repository:0000}");
 
     /// <summary>Workloads 0 to 7 are services, 8 and 9 their stores.</summary>
-    private static string Manifests(int number, Random random)
+    private static string CreateManifests(int number, Random random)
     {
-        var (text, space) = (new StringBuilder(), NameOf(number));
+        var (text, space) = (new StringBuilder(), GetRepositoryName(number));
         var above =
             number < Platform ? -1
             : number % Area == 0 ? random.Next(Platform)
@@ -46,7 +53,7 @@ internal static class CompanyGenerator
             var isStore = i >= Workloads - 2;
             var variables = isStore
                 ? []
-                : Variables(i, above, number >= Platform, random).Select(v => $"{{ name: {v.Name}, value: '{v.Value}' }}");
+                : CreateVariables(i, above, number >= Platform, random).Select(v => $"{{ name: {v.Name}, value: '{v.Value}' }}");
             text.Append(
                 CultureInfo.InvariantCulture,
                 $$"""
@@ -92,8 +99,16 @@ internal static class CompanyGenerator
                 .ToString();
     }
 
-    /// <summary>Six or seven: both stores, the next service, and one of the repository above, which it needs; the others only take telemetry or tell their health.</summary>
-    private static IEnumerable<(string Name, string Value)> Variables(int service, int above, bool usesPlatform, Random random)
+    /// <summary>
+    /// Returns six or seven address variables. Both stores, the next service and a service of the parent repository are required.
+    /// The others serve only telemetry or health checks.
+    /// </summary>
+    private static IEnumerable<(string Name, string Value)> CreateVariables(
+        int service,
+        int above,
+        bool usesPlatform,
+        Random random
+    )
     {
         yield return ("DATABASE_URL", "postgres://w8/main");
         yield return ("CACHE_URL", "redis://w9");
@@ -101,14 +116,14 @@ internal static class CompanyGenerator
             "NEXT_URL",
             service < Workloads - 3 ? $"http://w{service + 1}"
             : above < 0 ? "https://api.stripe.com"
-            : $"http://w{(above % 2 == 0 ? 0 : random.Next(Workloads - 2))}.{NameOf(above)}.svc.cluster.local"
+            : $"http://w{(above % 2 == 0 ? 0 : random.Next(Workloads - 2))}.{GetRepositoryName(above)}.svc.cluster.local"
         );
         for (var i = 0; i < (service < 2 ? 4 : 3); i++)
         {
             yield return (
                 $"PEER{i}_HEALTH_URL",
                 usesPlatform
-                    ? $"http://w{(2 * i) + random.Next(2)}.{NameOf(random.Next(Platform))}.svc.cluster.local/health"
+                    ? $"http://w{(2 * i) + random.Next(2)}.{GetRepositoryName(random.Next(Platform))}.svc.cluster.local/health"
                     : $"http://w{(service + i + 2) % (Workloads - 2)}/health"
             );
         }

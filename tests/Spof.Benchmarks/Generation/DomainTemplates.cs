@@ -1,9 +1,9 @@
 namespace Spof.Benchmarks.Generation;
 
-/// <summary>Code that holds no fact: messages, entities, rules of the business.</summary>
+/// <summary>Generates code without dependencies to find: messages, entities and business rules.</summary>
 internal static class DomainTemplates
 {
-    public static string Message(int number) =>
+    public static string CreateMessage(int number) =>
         $$"""
             namespace Shop.Contracts;
 
@@ -21,7 +21,7 @@ internal static class DomainTemplates
             }
             """;
 
-    public static string Entity(string space, int number) =>
+    public static string CreateEntity(string space, int number) =>
         $$"""
             using Shop.Contracts;
 

@@ -1,10 +1,10 @@
 namespace Spof.Benchmarks.Generation;
 
-/// <summary>A solution to measure on: how large it is and where it lies.</summary>
-/// <param name="Folder">Full path.</param>
-/// <param name="Projects">Number of projects.</param>
-/// <param name="Files">Number of C# files.</param>
-/// <param name="Lines">Lines in them.</param>
+/// <summary>Describes the location and size of a generated benchmark solution.</summary>
+/// <param name="Folder">The full path.</param>
+/// <param name="Projects">The number of projects.</param>
+/// <param name="Files">The number of C# files.</param>
+/// <param name="Lines">The number of lines in the C# files.</param>
 internal sealed record GeneratedSolution(string Folder, int Projects, int Files, int Lines)
 {
     public string SolutionFile => Path.Join(Folder, "Shop.slnx");

@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Spof.Benchmarks.Generation;
 
-/// <summary>Writes a cluster in three zones in which each service calls two of the next of six layers, and two stores.</summary>
+/// <summary>
+/// Writes a cluster with three zones and six layers. Each service calls two services of the next layer and two stores.
+/// </summary>
 internal static class LayeredCluster
 {
     public static void Write(string folder, int components)

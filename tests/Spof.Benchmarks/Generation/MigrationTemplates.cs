@@ -1,11 +1,11 @@
 namespace Spof.Benchmarks.Generation;
 
-/// <summary>What a tool writes into a repository for each change of a database: most of the lines of many an old product.</summary>
+/// <summary>Generates database migrations, which make up most of the lines of many old products.</summary>
 internal static class MigrationTemplates
 {
     private const int Tables = 24;
 
-    public static string Migration(string area, int number) =>
+    public static string CreateMigration(string area, int number) =>
         $$"""
             using System;
             using Microsoft.EntityFrameworkCore.Migrations;
@@ -20,13 +20,13 @@ internal static class MigrationTemplates
                     /// <inheritdoc />
                     protected override void Up(MigrationBuilder migrationBuilder)
                     {
-            {{string.Join('\n', Enumerable.Range(0, Tables).Select(Table))}}
+            {{string.Join('\n', Enumerable.Range(0, Tables).Select(FormatTable))}}
                     }
                 }
             }
             """;
 
-    private static string Table(int number) =>
+    private static string FormatTable(int number) =>
         $$"""
                         migrationBuilder.CreateTable(
                             name: "Entities{{number}}",

@@ -1,6 +1,6 @@
 namespace Spof.Benchmarks.Generation;
 
-/// <summary>Code with facts (a database, a cache, a client, their registration) and what deploys it.</summary>
+/// <summary>Generates code that uses and registers a database, a cache and a client, and the files that deploy it.</summary>
 internal static class ServiceTemplates
 {
     public const string ServiceDefaults = """
@@ -27,11 +27,11 @@ internal static class ServiceTemplates
         }
         """;
 
-    /// <summary>One database and one cache for all: what the scan is to find.</summary>
+    /// <summary>One database and one cache that all services share. The scan is expected to find them.</summary>
     public static string Stores =>
-        string.Join("\n---\n", Store("postgres", "postgres:17", 5432), Store("redis", "redis:8", 6379));
+        string.Join("\n---\n", CreateStore("postgres", "postgres:17", 5432), CreateStore("redis", "redis:8", 6379));
 
-    public static string Context(string area, int entities) =>
+    public static string CreateDbContext(string area, int entities) =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             using Shop.{{area}}.Domain;
@@ -40,11 +40,11 @@ internal static class ServiceTemplates
 
             public sealed class {{area}}Context(DbContextOptions<{{area}}Context> options) : DbContext(options)
             {
-            {{Lines(entities, i => $"    public DbSet<Entity{i}> Entities{i} => Set<Entity{i}>();")}}
+            {{JoinLines(entities, i => $"    public DbSet<Entity{i}> Entities{i} => Set<Entity{i}>();")}}
             }
             """;
 
-    public static string Client(string area, string next) =>
+    public static string CreateClient(string area, string next) =>
         $$"""
             using System.Net.Http.Json;
 
@@ -63,7 +63,7 @@ internal static class ServiceTemplates
             }
             """;
 
-    public static string Store(string area, int number) =>
+    public static string CreateStore(string area, int number) =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             using Shop.{{area}}.Domain;
@@ -115,7 +115,7 @@ internal static class ServiceTemplates
             }
             """;
 
-    public static string Program(string area, string next, int files) =>
+    public static string CreateProgram(string area, string next, int files) =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             using Shop.{{area}}.Api;
@@ -128,16 +128,16 @@ internal static class ServiceTemplates
             builder.Services.AddDbContext<{{area}}Context>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("{{area}}")));
             builder.Services.AddSingleton<IConnectionMultiplexer>(_ => ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString("Cache")!));
             builder.Services.AddHttpClient<{{next}}Client>(c => c.BaseAddress = new Uri(builder.Configuration["Services:{{next}}"]!));
-            {{Lines(files, i => i < 2 ? null : $"builder.Services.AddScoped<Entity{i}Store>();")}}
+            {{JoinLines(files, i => i < 2 ? null : $"builder.Services.AddScoped<Entity{i}Store>();")}}
 
             var app = builder.Build();
             app.MapDefaultEndpoints();
             app.MapGet("/next", ({{next}}Client client, CancellationToken cancellation) => client.NamesAsync(cancellation));
-            {{Lines(files, i => i < 2 ? null : $"app.MapEntity{i}();")}}
+            {{JoinLines(files, i => i < 2 ? null : $"app.MapEntity{i}();")}}
             app.Run();
             """;
 
-    public static string Endpoints(string area, int number) =>
+    public static string CreateEndpoints(string area, int number) =>
         $$"""
             using Shop.{{area}}.Domain;
             using Shop.{{area}}.Infrastructure;
@@ -174,7 +174,7 @@ internal static class ServiceTemplates
             public sealed record Entity{{number}}RequestLine(string Product, int Quantity, decimal Price);
             """;
 
-    public static string Settings(string area, string next) =>
+    public static string CreateSettings(string area, string next) =>
         $$"""
             {
               "ConnectionStrings": {
@@ -187,7 +187,7 @@ internal static class ServiceTemplates
             }
             """;
 
-    public static string Dockerfile(string api) =>
+    public static string CreateDockerfile(string api) =>
         $"""
             FROM mcr.microsoft.com/dotnet/aspnet:10.0
             WORKDIR /app
@@ -195,7 +195,7 @@ internal static class ServiceTemplates
             ENTRYPOINT ["dotnet", "{api}.dll"]
             """;
 
-    public static string Manifest(string area, string next) =>
+    public static string CreateManifest(string area, string next) =>
         $$"""
             apiVersion: apps/v1
             kind: Deployment
@@ -226,7 +226,7 @@ internal static class ServiceTemplates
                 - port: 80
             """;
 
-    private static string Store(string name, string image, int port) =>
+    private static string CreateStore(string name, string image, int port) =>
         $$"""
             apiVersion: apps/v1
             kind: StatefulSet
@@ -255,6 +255,6 @@ internal static class ServiceTemplates
                 - port: {{port}}
             """;
 
-    private static string Lines(int count, Func<int, string?> line) =>
+    private static string JoinLines(int count, Func<int, string?> line) =>
         string.Join('\n', Enumerable.Range(0, count).Select(line).Where(l => l is not null));
 }

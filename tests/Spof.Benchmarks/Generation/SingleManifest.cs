@@ -1,6 +1,6 @@
 namespace Spof.Benchmarks.Generation;
 
-/// <summary>The smallest thing to scan: a folder with the first manifest of a sample.</summary>
+/// <summary>Writes the smallest scan input: a folder with the first manifest of a sample.</summary>
 internal static class SingleManifest
 {
     /// <returns>The folder.</returns>

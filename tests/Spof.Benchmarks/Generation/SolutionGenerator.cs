@@ -3,9 +3,9 @@ using System.Text;
 namespace Spof.Benchmarks.Generation;
 
 /// <summary>
-/// Writes an online shop of any size: a library of service defaults, one of contracts, and for each business area a domain, an
-/// infrastructure (EF Core on PostgreSQL, Redis, an HTTP client of the next area) and a web service with its Dockerfile, settings
-/// and Kubernetes objects. The same sizes always give the same bytes.
+/// Writes an online shop of any size. It has a service defaults library and a contracts library. Each business area has a domain
+/// project, an infrastructure project (EF Core on PostgreSQL, Redis, an HTTP client for the next area) and a web service with its
+/// Dockerfile, settings and Kubernetes objects. The same sizes always give the same bytes.
 /// </summary>
 internal sealed class SolutionGenerator
 {
@@ -35,10 +35,10 @@ internal sealed class SolutionGenerator
     }
 
     /// <param name="folder">An empty or missing folder.</param>
-    /// <param name="projects">Number of projects, at least 5.</param>
-    /// <param name="files">Number of C# files over all projects.</param>
-    /// <param name="migrations">Number of database migrations on top, over all business areas.</param>
-    /// <param name="analyzers">Id and version of analyzer packages that every project gets.</param>
+    /// <param name="projects">The number of projects, at least 5.</param>
+    /// <param name="files">The total number of C# files.</param>
+    /// <param name="migrations">The total number of additional database migrations.</param>
+    /// <param name="analyzers">The ID and version of the analyzer packages that every project references.</param>
     public static GeneratedSolution Write(
         string folder,
         int projects,
@@ -57,10 +57,10 @@ internal sealed class SolutionGenerator
     {
         WriteText("Directory.Build.props", BuildTemplates.Properties);
         WriteText("Directory.Build.targets", BuildTemplates.NoTargets);
-        WriteText("Directory.Packages.props", BuildTemplates.Packages(_analyzers));
+        WriteText("Directory.Packages.props", BuildTemplates.CreatePackageProps(_analyzers));
         WriteProject("Shop.ServiceDefaults", BuildTemplates.SharedWebLibrary);
         WriteSource("Shop.ServiceDefaults", "ServiceDefaults", ServiceTemplates.ServiceDefaults);
-        var areas = Enumerable.Range(0, (_projects - 2) / ProjectsPerArea).Select(AreaName).ToArray();
+        var areas = Enumerable.Range(0, (_projects - 2) / ProjectsPerArea).Select(GetAreaName).ToArray();
         for (var a = 0; a < areas.Length; a++)
         {
             WriteArea(areas[a], areas[(a + 1) % areas.Length]);
@@ -69,10 +69,10 @@ internal sealed class SolutionGenerator
         for (var i = 0; i < _migrations; i++)
         {
             var area = areas[i % areas.Length];
-            Write($"src/Shop.{area}.Infrastructure/Migrations/Change{i}.cs", MigrationTemplates.Migration(area, i));
+            Write($"src/Shop.{area}.Infrastructure/Migrations/Change{i}.cs", MigrationTemplates.CreateMigration(area, i));
         }
 
-        // What does not make a whole area becomes further libraries.
+        // The remaining projects are too few for an area, so they become additional libraries.
         for (var rest = _projectFiles.Count; rest < _projects - 1; rest++)
         {
             WriteLibrary($"Shop.Tools{rest}");
@@ -80,12 +80,12 @@ internal sealed class SolutionGenerator
 
         WriteContracts();
         WriteText("deploy/stores.yaml", ServiceTemplates.Stores);
-        WriteText("Shop.slnx", BuildTemplates.Solution(_projectFiles));
+        WriteText("Shop.slnx", BuildTemplates.CreateSolution(_projectFiles));
     }
 
     private int FilesPerProject => _files / _projects;
 
-    private static string AreaName(int number)
+    private static string GetAreaName(int number)
     {
         string[] names =
         [
@@ -103,52 +103,52 @@ internal sealed class SolutionGenerator
         return names[number % names.Length] + (number < names.Length ? "" : (number / names.Length).ToString());
     }
 
-    /// <summary>Holds the files that are still missing to the wanted number.</summary>
+    /// <summary>Writes the contracts library with enough files to reach the requested total.</summary>
     private void WriteContracts()
     {
-        WriteProject("Shop.Contracts", BuildTemplates.Library([]));
+        WriteProject("Shop.Contracts", BuildTemplates.CreateLibraryProject([]));
         for (var i = 0; _writtenFiles < _files; i++)
         {
-            WriteSource("Shop.Contracts", $"Message{i}", DomainTemplates.Message(i));
+            WriteSource("Shop.Contracts", $"Message{i}", DomainTemplates.CreateMessage(i));
         }
     }
 
     private void WriteLibrary(string name)
     {
-        WriteProject(name, BuildTemplates.Library(["Shop.Contracts"]));
+        WriteProject(name, BuildTemplates.CreateLibraryProject(["Shop.Contracts"]));
         for (var i = 0; i < FilesPerProject; i++)
         {
-            WriteSource(name, $"Entity{i}", DomainTemplates.Entity(name, i));
+            WriteSource(name, $"Entity{i}", DomainTemplates.CreateEntity(name, i));
         }
     }
 
     private void WriteArea(string area, string next)
     {
         var (domain, infrastructure, api) = ($"Shop.{area}.Domain", $"Shop.{area}.Infrastructure", $"Shop.{area}.Api");
-        WriteProject(domain, BuildTemplates.Library(["Shop.Contracts"]));
+        WriteProject(domain, BuildTemplates.CreateLibraryProject(["Shop.Contracts"]));
         for (var i = 0; i < FilesPerProject; i++)
         {
-            WriteSource(domain, $"Entity{i}", DomainTemplates.Entity(domain, i));
+            WriteSource(domain, $"Entity{i}", DomainTemplates.CreateEntity(domain, i));
         }
 
-        WriteProject(infrastructure, BuildTemplates.Infrastructure([domain, "Shop.Contracts"]));
-        WriteSource(infrastructure, $"{area}Context", ServiceTemplates.Context(area, FilesPerProject));
-        WriteSource(infrastructure, $"{next}Client", ServiceTemplates.Client(area, next));
+        WriteProject(infrastructure, BuildTemplates.CreateInfrastructureProject([domain, "Shop.Contracts"]));
+        WriteSource(infrastructure, $"{area}Context", ServiceTemplates.CreateDbContext(area, FilesPerProject));
+        WriteSource(infrastructure, $"{next}Client", ServiceTemplates.CreateClient(area, next));
         for (var i = 2; i < FilesPerProject; i++)
         {
-            WriteSource(infrastructure, $"Entity{i}Store", ServiceTemplates.Store(area, i));
+            WriteSource(infrastructure, $"Entity{i}Store", ServiceTemplates.CreateStore(area, i));
         }
 
-        WriteProject(api, BuildTemplates.WebService([infrastructure, domain, "Shop.ServiceDefaults"]));
-        WriteSource(api, "Program", ServiceTemplates.Program(area, next, FilesPerProject));
+        WriteProject(api, BuildTemplates.CreateWebServiceProject([infrastructure, domain, "Shop.ServiceDefaults"]));
+        WriteSource(api, "Program", ServiceTemplates.CreateProgram(area, next, FilesPerProject));
         for (var i = 2; i < FilesPerProject; i++)
         {
-            WriteSource(api, $"Entity{i}Endpoints", ServiceTemplates.Endpoints(area, i));
+            WriteSource(api, $"Entity{i}Endpoints", ServiceTemplates.CreateEndpoints(area, i));
         }
 
-        WriteText($"src/{api}/appsettings.json", ServiceTemplates.Settings(area, next));
-        WriteText($"src/{api}/Dockerfile", ServiceTemplates.Dockerfile(api));
-        WriteText($"deploy/{area.ToLowerInvariant()}.yaml", ServiceTemplates.Manifest(area, next));
+        WriteText($"src/{api}/appsettings.json", ServiceTemplates.CreateSettings(area, next));
+        WriteText($"src/{api}/Dockerfile", ServiceTemplates.CreateDockerfile(api));
+        WriteText($"deploy/{area.ToLowerInvariant()}.yaml", ServiceTemplates.CreateManifest(area, next));
     }
 
     private void WriteProject(string name, string content)

@@ -4,13 +4,16 @@ using System.Runtime.InteropServices;
 
 namespace Spof.Benchmarks.Measurement;
 
-/// <summary>Runs a program and measures it from outside. One at a time: the operating system only sums up all children.</summary>
+/// <summary>
+/// Runs a program and measures its resource use. Run one at a time, because the operating system reports only the total of all
+/// child processes.
+/// </summary>
 internal static partial class ChildProcess
 {
     private const int Children = -1;
     private static readonly TimeSpan SampleEvery = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>The executable of the benchmarks, however this run was started.</summary>
+    /// <summary>The benchmark executable, regardless of how this run was started.</summary>
     public static string ThisProgram { get; } =
         Path.Join(AppContext.BaseDirectory, "Spof.Benchmarks" + (OperatingSystem.IsWindows() ? ".exe" : ""));
 
@@ -18,7 +21,7 @@ internal static partial class ChildProcess
     /// <param name="arguments">Its arguments.</param>
     /// <param name="folder">Working folder.</param>
     /// <param name="environment">Variables to set; null removes one.</param>
-    public static async Task<Measured> RunAsync(
+    public static async Task<ProcessMeasurement> RunAsync(
         string program,
         IReadOnlyList<string> arguments,
         string folder,
@@ -33,9 +36,12 @@ internal static partial class ChildProcess
             );
     }
 
-    /// <summary>Like <see cref="RunAsync(string, IReadOnlyList{string}, string, IReadOnlyDictionary{string, string})"/>, for a program that may fail or never end.</summary>
-    /// <returns>Null when it does not end well in time.</returns>
-    public static async Task<Measured?> TryRunAsync(
+    /// <summary>
+    /// Like <see cref="RunAsync(string, IReadOnlyList{string}, string, IReadOnlyDictionary{string, string})"/>, for a program
+    /// that may fail or hang.
+    /// </summary>
+    /// <returns>Null if the program fails or times out.</returns>
+    public static async Task<ProcessMeasurement?> TryRunAsync(
         string program,
         IReadOnlyList<string> arguments,
         string folder,
@@ -46,7 +52,7 @@ internal static partial class ChildProcess
         return measured.ExitCode == 0 ? measured : null;
     }
 
-    private static async Task<(Measured Measured, string Text)> RunAsync(
+    private static async Task<(ProcessMeasurement Measured, string Text)> RunAsync(
         string program,
         IReadOnlyList<string> arguments,
         string folder,
@@ -65,7 +71,7 @@ internal static partial class ChildProcess
             start.Environment[name] = value;
         }
 
-        var before = ChildrenCpu();
+        var before = GetChildCpuSeconds();
         var clock = Stopwatch.StartNew();
         using var process = Process.Start(start) ?? throw new InvalidOperationException($"'{program}' does not start.");
         var output = process.StandardOutput.ReadToEndAsync();
@@ -74,8 +80,8 @@ internal static partial class ChildProcess
         var own = 0.0;
         while (!process.WaitForExit(SampleEvery))
         {
-            peak = PeakMemory(process.Id) ?? peak;
-            own = OwnCpu(process) ?? own;
+            peak = GetPeakMemory(process.Id) ?? peak;
+            own = GetOwnCpuSeconds(process) ?? own;
             if (limit != Timeout.InfiniteTimeSpan && clock.Elapsed > limit)
             {
                 process.Kill();
@@ -84,12 +90,12 @@ internal static partial class ChildProcess
 
         clock.Stop();
         var text = await output + await errors;
-        var cpu = OperatingSystem.IsWindows() ? process.TotalProcessorTime.TotalSeconds : ChildrenCpu() - before;
-        return (new Measured(cpu, clock.Elapsed.TotalSeconds, peak, process.ExitCode) { OwnCpuSeconds = own }, text);
+        var cpu = OperatingSystem.IsWindows() ? process.TotalProcessorTime.TotalSeconds : GetChildCpuSeconds() - before;
+        return (new ProcessMeasurement(cpu, clock.Elapsed.TotalSeconds, peak, process.ExitCode) { OwnCpuSeconds = own }, text);
     }
 
-    /// <summary>Null for a process that has just ended.</summary>
-    private static double? OwnCpu(Process process)
+    /// <summary>Returns the CPU seconds of the process without its children, or null if it has just exited.</summary>
+    private static double? GetOwnCpuSeconds(Process process)
     {
         try
         {
@@ -101,8 +107,8 @@ internal static partial class ChildProcess
         }
     }
 
-    /// <summary>High-water mark of the resident memory, in megabytes.</summary>
-    private static double? PeakMemory(int process)
+    /// <summary>Returns the peak resident memory in megabytes.</summary>
+    private static double? GetPeakMemory(int process)
     {
         try
         {
@@ -119,13 +125,13 @@ internal static partial class ChildProcess
         }
         catch (IOException)
         {
-            // The process has just ended, or the system has no such file: the last sample stands.
+            // The process has just exited, or the operating system has no such file. Keep the last sample.
         }
 
         return null;
     }
 
-    private static double ChildrenCpu()
+    private static double GetChildCpuSeconds()
     {
         if (OperatingSystem.IsWindows())
         {
@@ -143,7 +149,7 @@ internal static partial class ChildProcess
     [LibraryImport("libc", EntryPoint = "getrusage")]
     private static partial int GetResourceUsage(int who, out ResourceUsage usage);
 
-    /// <summary>The start of the system's <c>struct rusage</c> on 64-bit systems; the rest is room for what is not read.</summary>
+    /// <summary>The first fields of <c>struct rusage</c> on 64-bit systems, followed by padding for the unused fields.</summary>
     [StructLayout(LayoutKind.Sequential, Size = 256)]
     private struct ResourceUsage
     {

@@ -3,12 +3,14 @@ using System.Runtime.InteropServices;
 
 namespace Spof.Benchmarks.Measurement;
 
-/// <summary>CPU time of the calling thread, which other work on the machine does not lengthen by much.</summary>
+/// <summary>Measures the CPU time of the calling thread, which background load barely affects.</summary>
 internal static partial class ThreadClock
 {
     private const int ThreadCpuTime = 3;
 
-    /// <summary>Seconds since some moment; time on the clock where the system does not tell.</summary>
+    /// <summary>
+    /// The seconds since an arbitrary origin. Falls back to wall-clock time if the operating system does not report thread time.
+    /// </summary>
     public static double Now =>
         OperatingSystem.IsLinux() && GetTime(ThreadCpuTime, out var time) == 0
             ? time.Seconds + (time.Nanoseconds / 1e9)

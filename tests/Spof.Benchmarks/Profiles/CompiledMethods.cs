@@ -5,20 +5,20 @@ using Microsoft.Diagnostics.Tracing.Parsers.Clr;
 namespace Spof.Benchmarks.Profiles;
 
 /// <summary>
-/// The generic methods that the runtime had to compile while a program ran, with the types that they were compiled for. The compiler that
-/// works ahead of time finds most of them by itself, but not the virtual methods of the framework's queries.
+/// Finds the generic method instantiations that were JIT-compiled while a program ran. The ahead-of-time compiler finds most of
+/// them itself, but not the virtual methods of the framework's LINQ queries.
 /// </summary>
-/// <param name="tool">Folder of the program's assemblies.</param>
+/// <param name="tool">The folder with the program's assemblies.</param>
 internal sealed class CompiledMethods(string tool)
 {
-    /// <summary>What the runtime has to tell: modules, types, compiled methods and what exactly they were compiled for.</summary>
+    /// <summary>The runtime events to trace: modules, types, compiled methods and their type arguments.</summary>
     public const string Events = "Microsoft-Windows-DotNETRuntime:0x1E000080018:5";
 
     private readonly Dictionary<long, string> _modules = [];
     private readonly Dictionary<ulong, LoadedType> _types = [];
 
-    /// <param name="trace">A file that the runtime wrote for <see cref="Events"/>.</param>
-    public IReadOnlyCollection<MethodBase> In(string trace)
+    /// <param name="trace">A trace file with the <see cref="Events"/>.</param>
+    public IReadOnlyCollection<MethodBase> ReadTrace(string trace)
     {
         var compiled = new Dictionary<long, (long Module, int Token)>();
         var instances = new Dictionary<long, (ulong Type, ulong[] Arguments)>();
@@ -56,22 +56,27 @@ internal sealed class CompiledMethods(string tool)
         [
             .. compiled
                 .Where(m => instances.ContainsKey(m.Key))
-                .Select(m => Method(m.Value, instances[m.Key]))
+                .Select(m => FindGenericMethod(m.Value, instances[m.Key]))
                 .OfType<MethodBase>()
                 .Distinct(),
         ];
     }
 
-    /// <summary>Null for a method that is not generic: it is compiled where it stands, or cannot be.</summary>
-    private MethodBase? Method((long Module, int Token) written, (ulong Type, ulong[] Arguments) instance)
+    /// <summary>
+    /// Returns null for a non-generic method, which is either precompiled in its own assembly or cannot be precompiled.
+    /// </summary>
+    private MethodBase? FindGenericMethod((long Module, int Token) written, (ulong Type, ulong[] Arguments) instance)
     {
-        if (TypeOf(instance.Type) is not { } owner || ModuleOf(written.Module)?.ResolveMethod(written.Token) is not { } method)
+        if (
+            FindLoadedType(instance.Type) is not { } owner
+            || ResolveModule(written.Module)?.ResolveMethod(written.Token) is not { } method
+        )
         {
             return null;
         }
 
         var ofType = owner.IsGenericType ? MethodBase.GetMethodFromHandle(method.MethodHandle, owner.TypeHandle) : method;
-        Type?[] arguments = [.. instance.Arguments.Select(TypeOf)];
+        Type?[] arguments = [.. instance.Arguments.Select(FindLoadedType)];
         return ofType is MethodInfo { IsGenericMethodDefinition: true } generic
             ? arguments.Contains(null)
                 ? null
@@ -81,22 +86,22 @@ internal sealed class CompiledMethods(string tool)
                 : null;
     }
 
-    private Type? TypeOf(ulong id)
+    private Type? FindLoadedType(ulong id)
     {
         if (!_types.TryGetValue(id, out var type))
         {
             return null;
         }
 
-        Type?[] arguments = [.. type.Arguments.Select(TypeOf)];
+        Type?[] arguments = [.. type.Arguments.Select(FindLoadedType)];
         return arguments.Contains(null) ? null
             : type.IsArray ? arguments[0]!.MakeArrayType()
-            : ModuleOf(type.Module)?.ResolveType(type.Token) is not { } written ? null
+            : ResolveModule(type.Module)?.ResolveType(type.Token) is not { } written ? null
             : arguments.Length == 0 ? written
             : written.MakeGenericType(arguments!);
     }
 
-    private Module? ModuleOf(long id)
+    private Module? ResolveModule(long id)
     {
         if (!_modules.TryGetValue(id, out var path))
         {

@@ -4,16 +4,16 @@ using System.Reflection.Metadata.Ecma335;
 
 namespace Spof.Benchmarks.Profiles;
 
-/// <summary>Names methods and types of other assemblies in the metadata of one that is being written.</summary>
+/// <summary>Adds references to methods and types of other assemblies to the metadata of a new assembly.</summary>
 internal sealed class MethodReferences(MetadataBuilder metadata)
 {
     private readonly Dictionary<string, AssemblyReferenceHandle> _assemblies = new(StringComparer.Ordinal);
     private readonly Dictionary<Type, EntityHandle> _types = [];
 
-    /// <summary>True for the type that stands for every class, because they all share their code.</summary>
+    /// <summary>Returns true for the canonical type that represents all reference types in shared generic code.</summary>
     public static bool IsShared(Type type) => type.FullName == "System.__Canon";
 
-    public EntityHandle To(MethodBase method)
+    public EntityHandle GetReference(MethodBase method)
     {
         var written = method.Module.ResolveMethod(method.MetadataToken)!;
         var signature = new BlobBuilder();
@@ -46,7 +46,7 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
                 }
             );
         var member = metadata.AddMemberReference(
-            To(method.DeclaringType!),
+            GetReference(method.DeclaringType!),
             metadata.GetOrAddString(method.Name),
             metadata.GetOrAddBlob(signature)
         );
@@ -66,7 +66,7 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
         return metadata.AddMethodSpecification(member, metadata.GetOrAddBlob(instance));
     }
 
-    private EntityHandle To(Type type)
+    private EntityHandle GetReference(Type type)
     {
         if (_types.TryGetValue(type, out var known))
         {
@@ -75,7 +75,7 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
 
         if (!type.IsGenericType && !type.HasElementType)
         {
-            return ToDefinition(type);
+            return GetDefinitionReference(type);
         }
 
         var signature = new BlobBuilder();
@@ -83,21 +83,21 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
         return _types[type] = metadata.AddTypeSpecification(metadata.GetOrAddBlob(signature));
     }
 
-    private EntityHandle ToDefinition(Type type)
+    private EntityHandle GetDefinitionReference(Type type)
     {
         var key = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
         return _types.TryGetValue(key, out var known)
             ? known
             : _types[key] = metadata.AddTypeReference(
-                IsShared(type) ? ToAssembly("System.Private.Canon")
-                    : type.DeclaringType is { } outer ? ToDefinition(outer)
-                    : ToAssembly(type.Assembly.GetName().Name!),
+                IsShared(type) ? GetAssemblyReference("System.Private.Canon")
+                    : type.DeclaringType is { } outer ? GetDefinitionReference(outer)
+                    : GetAssemblyReference(type.Assembly.GetName().Name!),
                 type.IsNested ? default : metadata.GetOrAddString(type.Namespace ?? ""),
                 metadata.GetOrAddString(type.Name)
             );
     }
 
-    private AssemblyReferenceHandle ToAssembly(string name) =>
+    private AssemblyReferenceHandle GetAssemblyReference(string name) =>
         _assemblies.TryGetValue(name, out var known)
             ? known
             : _assemblies[name] = metadata.AddAssemblyReference(
@@ -113,12 +113,12 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
     {
         foreach (var modifier in parameter.GetOptionalCustomModifiers())
         {
-            modifiers.AddModifier(To(modifier), isOptional: true);
+            modifiers.AddModifier(GetReference(modifier), isOptional: true);
         }
 
         foreach (var modifier in parameter.GetRequiredCustomModifiers())
         {
-            modifiers.AddModifier(To(modifier), isOptional: false);
+            modifiers.AddModifier(GetReference(modifier), isOptional: false);
         }
 
         var (encoder, given) = (type(parameter.ParameterType.IsByRef), parameter.ParameterType);
@@ -149,7 +149,11 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
         }
         else if (type.IsGenericType)
         {
-            var arguments = encoder.GenericInstantiation(ToDefinition(type), type.GetGenericArguments().Length, type.IsValueType);
+            var arguments = encoder.GenericInstantiation(
+                GetDefinitionReference(type),
+                type.GetGenericArguments().Length,
+                type.IsValueType
+            );
             foreach (var argument in type.GetGenericArguments())
             {
                 Encode(arguments.AddArgument(), argument);
@@ -161,7 +165,7 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
         }
         else
         {
-            encoder.Type(ToDefinition(type), type.IsValueType);
+            encoder.Type(GetDefinitionReference(type), type.IsValueType);
         }
     }
 }

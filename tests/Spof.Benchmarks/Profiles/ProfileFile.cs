@@ -7,8 +7,8 @@ using System.Reflection.PortableExecutable;
 namespace Spof.Benchmarks.Profiles;
 
 /// <summary>
-/// Writes methods as a profile (.mibc) for the compiler that works ahead of time, which then compiles them too. It is an assembly in a zip
-/// file: methods with one name for each set of assemblies, whose code does nothing but name the methods of the profile.
+/// Writes a profile (.mibc) that lists additional methods for the ahead-of-time compiler. A profile is a zipped assembly with one
+/// method for each set of assemblies, whose body only references the profiled methods.
 /// </summary>
 internal sealed class ProfileFile
 {
@@ -27,18 +27,18 @@ internal sealed class ProfileFile
         _signature = _metadata.GetOrAddBlob(signature);
     }
 
-    /// <param name="path">The file.</param>
-    /// <param name="methods">Generic methods with all their types.</param>
-    /// <param name="home">The assembly that is to hold their code; all others are compiled without them.</param>
+    /// <param name="path">The file to write.</param>
+    /// <param name="methods">The fully instantiated generic methods.</param>
+    /// <param name="home">The assembly that receives their code. All other assemblies are compiled without them.</param>
     public static void Write(string path, IEnumerable<MethodBase> methods, string home)
     {
-        var assembly = new ProfileFile().Assembly(Path.GetFileName(path), methods, home);
+        var assembly = new ProfileFile().BuildAssembly(Path.GetFileName(path), methods, home);
         using var file = new ZipArchive(File.Create(path), ZipArchiveMode.Create);
         using var entry = file.CreateEntry(Path.GetFileName(path) + ".dll", CompressionLevel.SmallestSize).Open();
         assembly.WriteContentTo(entry);
     }
 
-    private BlobBuilder Assembly(string name, IEnumerable<MethodBase> methods, string home)
+    private BlobBuilder BuildAssembly(string name, IEnumerable<MethodBase> methods, string home)
     {
         _metadata.AddModule(0, _metadata.GetOrAddString(name), _metadata.GetOrAddGuid(Guid.Empty), default, default);
         _metadata.AddAssembly(
@@ -52,21 +52,21 @@ internal sealed class ProfileFile
         var groups = new InstructionEncoder(new BlobBuilder());
         foreach (
             var group in methods
-                .GroupBy(m => string.Join(';', [.. AssembliesOf(m), home]))
+                .GroupBy(m => string.Join(';', [.. GetAssemblies(m), home]))
                 .OrderBy(g => g.Key, StringComparer.Ordinal)
         )
         {
             var code = new InstructionEncoder(new BlobBuilder());
             foreach (var method in group.OrderBy(m => $"{m.DeclaringType} {m}", StringComparer.Ordinal))
             {
-                Name(code, _references.To(method));
+                EmitReference(code, _references.GetReference(method));
             }
 
             groups.LoadString(_metadata.GetOrAddUserString(group.Key));
-            Name(groups, Method("Methods", code));
+            EmitReference(groups, AddMethod("Methods", code));
         }
 
-        Method("AssemblyDictionary", groups);
+        AddMethod("AssemblyDictionary", groups);
         _metadata.AddTypeDefinition(
             default,
             default,
@@ -85,14 +85,14 @@ internal sealed class ProfileFile
         return image;
     }
 
-    private static void Name(InstructionEncoder code, EntityHandle named)
+    private static void EmitReference(InstructionEncoder code, EntityHandle named)
     {
         code.OpCode(ILOpCode.Ldtoken);
         code.Token(named);
         code.OpCode(ILOpCode.Pop);
     }
 
-    private MethodDefinitionHandle Method(string name, InstructionEncoder code) =>
+    private MethodDefinitionHandle AddMethod(string name, InstructionEncoder code) =>
         _metadata.AddMethodDefinition(
             MethodAttributes.Public | MethodAttributes.Static,
             MethodImplAttributes.IL,
@@ -102,19 +102,21 @@ internal sealed class ProfileFile
             default
         );
 
-    /// <summary>The assembly that defines the method, then those of the types that it is compiled for.</summary>
-    private static IEnumerable<string> AssembliesOf(MethodBase method)
+    /// <summary>Returns the assembly that defines the method, then the assemblies of its type arguments.</summary>
+    private static IEnumerable<string> GetAssemblies(MethodBase method)
     {
         var types = method.IsGenericMethod
             ? method.GetGenericArguments().Prepend(method.DeclaringType!)
             : [method.DeclaringType!];
         return types
-            .SelectMany(Parts)
+            .SelectMany(GetConstituentTypes)
             .Where(t => !t.IsPrimitive && !MethodReferences.IsShared(t))
             .Select(t => t.Assembly.GetName().Name!)
             .Distinct(StringComparer.Ordinal);
     }
 
-    private static IEnumerable<Type> Parts(Type type) =>
-        type.HasElementType ? Parts(type.GetElementType()!) : type.GetGenericArguments().SelectMany(Parts).Prepend(type);
+    private static IEnumerable<Type> GetConstituentTypes(Type type) =>
+        type.HasElementType
+            ? GetConstituentTypes(type.GetElementType()!)
+            : type.GetGenericArguments().SelectMany(GetConstituentTypes).Prepend(type);
 }

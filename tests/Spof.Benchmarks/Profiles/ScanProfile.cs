@@ -4,11 +4,11 @@ using Spof.Benchmarks.Measurement;
 
 namespace Spof.Benchmarks.Profiles;
 
-/// <summary>Finds out which generic methods usual scans compile, so that the packaged tool holds them.</summary>
-/// <param name="tool">Folder of the published tool, compiled ahead of time without a profile.</param>
+/// <summary>Records the generic methods that typical scans JIT-compile, so that the packaged tool can precompile them.</summary>
+/// <param name="tool">The folder of the published tool, compiled ahead of time without a profile.</param>
 internal sealed class ScanProfile(string tool)
 {
-    /// <returns>How many methods the profile names.</returns>
+    /// <returns>The number of methods in the profile.</returns>
     public async Task<int> WriteAsync(string profile, string sample, string folder)
     {
         var one = SingleManifest.Write(folder, sample);
@@ -36,7 +36,7 @@ internal sealed class ScanProfile(string tool)
                     ["DOTNET_EventPipeOutputPath"] = trace,
                 }
             );
-            methods.UnionWith(new CompiledMethods(tool).In(trace));
+            methods.UnionWith(new CompiledMethods(tool).ReadTrace(trace));
         }
 
         ProfileFile.Write(profile, methods, "spof");

@@ -10,9 +10,9 @@ namespace Spof.Benchmarks.Systems;
 internal sealed class FatTree
 {
     private readonly int _half;
-    private readonly SystemParts _parts;
+    private readonly GeneratedSystemBuilder _parts;
 
-    public FatTree(int ports, SystemParts parts)
+    public FatTree(int ports, GeneratedSystemBuilder parts)
     {
         _half = ports / 2;
         _parts = parts;
@@ -32,7 +32,7 @@ internal sealed class FatTree
 
     public int ServersInRack => _half;
 
-    public string Server(int rack, int slot) => $"server-{(rack * _half) + slot}";
+    public string GetServerId(int rack, int slot) => $"server-{(rack * _half) + slot}";
 
     private void AddPod(int pod)
     {
@@ -41,7 +41,7 @@ internal sealed class FatTree
         {
             switches[a] = $"aggregation-{(pod * _half) + a}";
             _parts.AddDevice(switches[a], ComponentKind.Network);
-            _parts.Need(switches[a], [.. Enumerable.Range(a * _half, _half).Select(core => $"core-{core}")]);
+            _parts.AddDependency(switches[a], [.. Enumerable.Range(a * _half, _half).Select(core => $"core-{core}")]);
         }
 
         for (var rack = pod * _half; rack < (pod + 1) * _half; rack++)
@@ -53,12 +53,12 @@ internal sealed class FatTree
             }
 
             _parts.AddDevice($"rack-{rack}", ComponentKind.Network);
-            _parts.Need($"rack-{rack}", [.. switches]);
-            _parts.Need($"rack-{rack}", [power]);
+            _parts.AddDependency($"rack-{rack}", [.. switches]);
+            _parts.AddDependency($"rack-{rack}", [power]);
             for (var slot = 0; slot < _half; slot++)
             {
-                _parts.AddDevice(Server(rack, slot), ComponentKind.Node);
-                _parts.Need(Server(rack, slot), [$"rack-{rack}"]);
+                _parts.AddDevice(GetServerId(rack, slot), ComponentKind.Node);
+                _parts.AddDependency(GetServerId(rack, slot), [$"rack-{rack}"]);
             }
         }
     }

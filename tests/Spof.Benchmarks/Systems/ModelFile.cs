@@ -4,7 +4,7 @@ using Spof.Model.Json;
 
 namespace Spof.Benchmarks.Systems;
 
-/// <summary>A run from a model file to a file of answers, as a program of its own does it.</summary>
+/// <summary>Writes a model file and solves it into a result file, as a standalone program would.</summary>
 internal static class ModelFile
 {
     public static void Write(string path, SystemModel system)
@@ -22,7 +22,7 @@ internal static class ModelFile
             system = SpofJson.Read(stream).System;
         }
 
-        var solved = new SolvedSystem(system, maxOrder: 2);
+        var solved = new BenchmarkSystemSolver(system, maxOrder: 2);
         var events = solved.Events;
         var families = solved.Solve();
         using var output = new StreamWriter(answers);
@@ -38,9 +38,9 @@ internal static class ModelFile
             foreach (var pair in families[e].Pairs)
             {
                 output.Write("  ");
-                output.Write(events[CutFamily.First(pair)].NodeId);
+                output.Write(events[CutSetFamily.GetFirstEvent(pair)].NodeId);
                 output.Write(' ');
-                output.WriteLine(events[CutFamily.Second(pair)].NodeId);
+                output.WriteLine(events[CutSetFamily.GetSecondEvent(pair)].NodeId);
             }
         }
     }

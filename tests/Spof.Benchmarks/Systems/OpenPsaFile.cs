@@ -11,7 +11,7 @@ internal static class OpenPsaFile
     {
         var target = system.Targets[0];
         var needs = target.Dependencies.ToLookup(d => d.From, StringComparer.Ordinal);
-        var reached = Reached(target, needs);
+        var reached = FindReachable(target, needs);
         var components = target.Components.Where(c => reached.Contains(c.Id)).ToArray();
         using var xml = XmlWriter.Create(path, new XmlWriterSettings { Indent = true });
         xml.WriteStartElement("opsa-mef");
@@ -22,7 +22,7 @@ internal static class OpenPsaFile
             xml.WriteStartElement("define-gate");
             xml.WriteAttributeString("name", "down-" + component.Id);
 
-            // "One of" takes at least two.
+            // An OR gate requires at least two arguments.
             var isOr = needs[component.Id].Count() + (component.CanFail ? 1 : 0) > 1;
             if (isOr)
             {
@@ -36,7 +36,7 @@ internal static class OpenPsaFile
 
             foreach (var dependency in needs[component.Id])
             {
-                WriteNeed(xml, dependency);
+                WriteDependency(xml, dependency);
             }
 
             if (isOr)
@@ -58,7 +58,7 @@ internal static class OpenPsaFile
         xml.WriteEndElement();
     }
 
-    private static HashSet<string> Reached(DeploymentTarget target, ILookup<string, Dependency> needs)
+    private static HashSet<string> FindReachable(DeploymentTarget target, ILookup<string, Dependency> needs)
     {
         var open = new Stack<string>(target.EntryPoints.Select(e => e.ComponentId));
         var reached = new HashSet<string>(StringComparer.Ordinal);
@@ -76,7 +76,7 @@ internal static class OpenPsaFile
         return reached;
     }
 
-    private static void WriteNeed(XmlWriter xml, Dependency dependency)
+    private static void WriteDependency(XmlWriter xml, Dependency dependency)
     {
         var down = dependency.Targets.Length - dependency.Needed + 1;
         if (dependency.Targets.Length == 1)

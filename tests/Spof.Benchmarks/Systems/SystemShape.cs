@@ -1,12 +1,12 @@
 namespace Spof.Benchmarks.Systems;
 
-/// <summary>What kind of system is generated.</summary>
-/// <param name="Name">How the benchmark calls it.</param>
-/// <param name="Ports">Ports of a switch of the fat-tree; it has 5/4 p² switches and p³/4 servers.</param>
-/// <param name="Services">Number of services.</param>
-/// <param name="Entries">How many of them, from the first, are entry points.</param>
-/// <param name="HasDependencies">True to let services need each other.</param>
-/// <param name="MaxOrder">Order of the cut sets that are asked for.</param>
+/// <summary>Describes the system to generate.</summary>
+/// <param name="Name">The name in the benchmark.</param>
+/// <param name="Ports">The number of ports p of each switch. The fat-tree has 5/4 p² switches and p³/4 servers.</param>
+/// <param name="Services">The number of services.</param>
+/// <param name="Entries">The number of leading services that are entry points.</param>
+/// <param name="HasDependencies">True to add dependencies between services.</param>
+/// <param name="MaxOrder">The maximum order of the cut sets.</param>
 internal sealed record SystemShape(
     string Name,
     int Ports,

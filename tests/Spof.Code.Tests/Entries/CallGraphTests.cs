@@ -68,14 +68,14 @@ public sealed class CallGraphTests
     [InlineData("_ = new Lease(ships);")]
     [InlineData("await Calls.Read(ships, isCached: true);")]
     [InlineData("Func<Task> unused = () => ships.CountAsync();")]
-    public async Task A_similar_call_that_runs_other_code_is_no_dependency(string body) =>
+    public async Task A_similar_call_that_runs_other_code_is_not_a_dependency(string body) =>
         Assert.Equal("GET /:\nstart-up:", await Analyze(body));
 
     [Fact]
     public async Task A_member_that_other_code_assigns_is_not_assumed_to_keep_its_value() =>
         Assert.Equal(
             "GET /count: Ships\nGET /fixed:\nPOST /enable:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddSingleton<Counter>();",
                 """
                 app.MapGet("/count", (Counter counter) => counter.CountAsync());
@@ -99,7 +99,7 @@ public sealed class CallGraphTests
     public async Task Each_method_of_a_cycle_has_the_dependencies_of_the_others() =>
         Assert.Equal(
             "GET /even: Ships, Weather\nGET /odd: Ships, Weather\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<Cycle>();",
                 """app.MapGet("/even", (Cycle cycle, int n) => cycle.Even(n)); app.MapGet("/odd", (Cycle cycle, int n) => cycle.Odd(n));""",
                 """
@@ -121,7 +121,10 @@ public sealed class CallGraphTests
         var code =
             $"public static class Chain {{ {string.Concat(methods)} public static Task M300(NpgsqlDataSource ships) => ships.CountAsync(); }}";
 
-        Assert.Equal("GET /: Ships\nstart-up:", await Harbour.NeedsAsync("", """app.MapGet("/", Chain.M0);""", code));
+        Assert.Equal(
+            "GET /: Ships\nstart-up:",
+            await SampleWebApp.DescribeDependenciesAsync("", """app.MapGet("/", Chain.M0);""", code)
+        );
     }
 
     /// <summary>A call that is not resolved is unknown, never absent.</summary>
@@ -135,7 +138,7 @@ public sealed class CallGraphTests
     [InlineData("(Plain plain) => plain.Read()", null)]
     public async Task An_unresolved_call_makes_its_route_unknown(string handler, string? reason)
     {
-        var project = await Harbour.ReadAsync(
+        var project = await SampleWebApp.ReadAsync(
             "",
             $"""app.MapGet("/", {handler}); app.MapGet("/other", () => 1);""",
             "public class Plain { public int Read() => 1; }"
@@ -146,5 +149,10 @@ public sealed class CallGraphTests
     }
 
     private static Task<string> Analyze(string body) =>
-        Harbour.NeedsAsync("", $$"""app.MapGet("/", async (NpgsqlDataSource ships) => { {{body}} });""", "", ("Types.cs", Types));
+        SampleWebApp.DescribeDependenciesAsync(
+            "",
+            $$"""app.MapGet("/", async (NpgsqlDataSource ships) => { {{body}} });""",
+            "",
+            ("Types.cs", Types)
+        );
 }

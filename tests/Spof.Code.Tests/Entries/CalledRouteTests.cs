@@ -2,7 +2,7 @@ using Spof.Code.Tests.Harness;
 
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>A call says which route of another program it means, as far as the code shows it.</summary>
+/// <summary>Tests that a call records the route of the called program, as far as the code shows it.</summary>
 public sealed class CalledRouteTests
 {
     [Theory]
@@ -16,11 +16,11 @@ public sealed class CalledRouteTests
     public async Task Method_and_path_are_read(string call, string? expected)
     {
         using var repository = new Repository()
-            .With(
+            .AddFile(
                 "Pier.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
-            .With(
+            .AddFile(
                 "Program.cs",
                 $$"""
                 var builder = WebApplication.CreateBuilder(args);

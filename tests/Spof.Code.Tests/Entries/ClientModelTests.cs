@@ -11,7 +11,10 @@ public sealed class ClientModelTests
     [InlineData("""redis.GetDatabase().StringIncrement("visits", flags: CommandFlags.DemandMaster)""", "tides")]
     public async Task Redis_is_required_only_if_its_outage_reaches_the_response(string body, string expected)
     {
-        var needs = await Harbour.NeedsAsync("", $"""app.MapGet("/", (IConnectionMultiplexer redis) => {body});""");
+        var needs = await SampleWebApp.DescribeDependenciesAsync(
+            "",
+            $"""app.MapGet("/", (IConnectionMultiplexer redis) => {body});"""
+        );
 
         Assert.StartsWith($"GET /: {expected}\n", needs, StringComparison.Ordinal);
     }
@@ -26,13 +29,17 @@ public sealed class ClientModelTests
                 await flags.IsEnabledAsync({flag}) ? await ships.CountAsync() : null);
             """;
 
-        Assert.StartsWith($"GET /:{expected}\n", await Harbour.NeedsAsync("", route), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"GET /:{expected}\n",
+            await SampleWebApp.DescribeDependenciesAsync("", route),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task A_route_that_reads_a_secret_requires_the_vault()
     {
-        var needs = await Harbour.NeedsAsync(
+        var needs = await SampleWebApp.DescribeDependenciesAsync(
             """services.AddSingleton(new SecretClient(new Uri(settings["Vault"]!), null));""",
             """app.MapGet("/", async (SecretClient vault) => await vault.GetSecretAsync("key")); app.MapGet("/other", () => 1);""",
             "",
@@ -45,7 +52,7 @@ public sealed class ClientModelTests
     [Fact]
     public async Task A_recurring_job_of_a_missing_package_requires_what_its_method_calls()
     {
-        var needs = await Harbour.NeedsAsync(
+        var needs = await SampleWebApp.DescribeDependenciesAsync(
             """services.AddHangfire(jobs => jobs.UsePostgreSqlStorage(settings["Jobs"]));""",
             """app.Services.GetRequiredService<IRecurringJobManager>().AddOrUpdate<Census>("daily", job => job.RunAsync(), "0 0 * * *");""",
             "public class Census(Weather weather) { public async Task RunAsync() => await weather.NowAsync(); }"

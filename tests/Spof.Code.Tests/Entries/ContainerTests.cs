@@ -1,6 +1,6 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>What the container hands out decides what a route needs.</summary>
+/// <summary>Tests that the services resolved by the DI container determine the dependencies of a route.</summary>
 public sealed class ContainerTests
 {
     private const string Logs = """
@@ -15,7 +15,7 @@ public sealed class ContainerTests
         """;
 
     [Fact]
-    public async Task A_route_needs_what_its_own_call_asks() =>
+    public async Task A_route_requires_only_what_its_own_call_uses() =>
         Assert.Equal(
             """
             GET /berths:
@@ -23,7 +23,7 @@ public sealed class ContainerTests
             GET /weather: Weather
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 app.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
@@ -34,10 +34,10 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task A_variable_of_the_file_is_not_a_parameter_of_the_same_name() =>
+    public async Task A_top_level_variable_is_not_confused_with_a_parameter_of_the_same_name() =>
         Assert.Equal(
             "GET /kept: Ships\nGET /named:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 var ships = app.Services.GetRequiredService<NpgsqlDataSource>();
@@ -52,10 +52,10 @@ public sealed class ContainerTests
     [InlineData("while (Find(out TYPE one)) MAP;")]
     [InlineData("_ = app.Services.GetService(Type.GetType(args[0])) switch { TYPE one => MAP };")]
     [InlineData("if (args.Length > 0) if (app.Services.GetService(Type.GetType(args[0])) is TYPE one) MAP;")]
-    public async Task Each_statement_of_the_file_may_have_its_own_variable(string statement) =>
+    public async Task Each_top_level_statement_can_have_its_own_variable(string statement) =>
         Assert.Equal(
             "GET /NpgsqlDataSource: Ships\nGET /string:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 string.Join(
                     '\n',
@@ -71,10 +71,10 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task Two_loops_may_call_their_elements_alike() =>
+    public async Task Two_loops_can_use_the_same_variable_name() =>
         Assert.Equal(
             "GET /all: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 app.MapGet("/all", (string[] names, NpgsqlDataSource[] harbours) =>
@@ -87,10 +87,10 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task A_type_of_ours_is_not_that_of_a_library_with_the_same_name() =>
+    public async Task A_source_type_is_not_confused_with_a_library_type_of_the_same_name() =>
         Assert.Equal(
             "GET /all:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<IDatabase, Shelf>();",
                 """app.MapGet("/all", (IDatabase all) => all.CountAll());""",
                 "public interface IDatabase { int CountAll(); } public class Shelf : IDatabase { public int CountAll() => 3; }"
@@ -98,14 +98,14 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task A_wrapper_asks_before_it_passes_on() =>
+    public async Task A_decorator_adds_its_dependencies_to_those_of_the_inner_service() =>
         Assert.Equal(
             """
             GET /name:
             POST /log: Ships, tides
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<ILog, ShipLog>(); services.Decorate<ILog, CountedLog>();",
                 """app.MapPost("/log", (ILog log) => log.WriteAsync("")); app.MapGet("/name", (ILog log) => log.Name);""",
                 Logs
@@ -113,7 +113,7 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task A_key_tells_two_implementations_apart() =>
+    public async Task A_service_key_distinguishes_two_implementations() =>
         Assert.Equal(
             """
             POST /both: Ships, tides
@@ -121,7 +121,7 @@ public sealed class ContainerTests
             POST /tides: tides
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddKeyedScoped<ILog, ShipLog>("ships"); services.AddKeyedScoped<ILog, TideLog>("tides");""",
                 """
                 app.MapPost("/ships", ([FromKeyedServices("ships")] ILog log) => log.WriteAsync(""));
@@ -137,13 +137,13 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task Of_two_that_a_branch_chooses_from_it_is_open_which_is_asked() =>
+    public async Task The_implementation_is_unknown_if_a_branch_chooses_between_two() =>
         Assert.Equal(
             """
             POST /log: Ships (Unknown), tides (Unknown)
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """if (DateTime.Now.Hour > 6) { services.AddScoped<ILog, TideLog>(); } else { services.AddScoped<ILog, ShipLog>(); }""",
                 """app.MapPost("/log", (ILog log) => log.WriteAsync(""));""",
                 Logs
@@ -151,14 +151,14 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task A_registration_for_one_type_wins_over_one_for_all() =>
+    public async Task A_closed_generic_registration_takes_precedence_over_an_open_one() =>
         Assert.Equal(
             """
             POST /boats: Ships
             POST /buoys: tides
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped(typeof(IKeeper<>), typeof(ShipKeeper<>)); services.AddScoped<IKeeper<Buoy>, BuoyKeeper>(); services.AddScoped<Pier>();",
                 """app.MapPost("/boats", (Pier pier) => pier.KeepAsync(new Boat())); app.MapPost("/buoys", (Pier pier) => pier.KeepAsync(new Buoy()));""",
                 """
@@ -172,7 +172,7 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task What_is_handed_over_unopened_is_needed_where_it_is_opened() =>
+    public async Task A_lazily_injected_service_is_required_where_it_is_resolved() =>
         Assert.Equal(
             """
             GET /level: tides
@@ -180,7 +180,7 @@ public sealed class ContainerTests
             GET /now: Weather
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddSingleton<Func<Weather>>(all => all.GetRequiredService<Weather>); services.AddScoped<Gauge>();",
                 """
                 app.MapGet("/level", (Gauge gauge) => gauge.LevelAsync());
@@ -199,14 +199,14 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task A_factory_that_asks_is_needed_by_all_that_are_handed_its_service() =>
+    public async Task The_calls_of_a_factory_are_required_by_all_consumers_of_its_service() =>
         Assert.Equal(
             """
             GET /free:
             GET /names: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped(all => { var ships = all.GetRequiredService<NpgsqlDataSource>(); ships.OpenConnection(); return new Register(); }); services.AddScoped<Names>();",
                 """app.MapGet("/names", (Names names) => names.All); app.MapGet("/free", () => 3);""",
                 "public class Register; public class Names(Register register) { public string[] All => [\"Anna\"]; }"
@@ -214,13 +214,13 @@ public sealed class ContainerTests
         );
 
     [Fact]
-    public async Task A_type_that_closes_itself_over_itself_is_followed_to_an_end() =>
+    public async Task The_analysis_of_a_recursively_expanding_generic_type_terminates() =>
         Assert.Equal(
             """
             GET /deep: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped(typeof(Hold<>));",
                 """app.MapGet("/deep", (Hold<int> hold) => hold.CountAsync());""",
                 """

@@ -88,7 +88,7 @@ public sealed class ExceptionFlowTests
 
         Assert.Equal(
             $"GET /ships: Ships{level}\nGET /weather: Weather{level}\nstart-up:",
-            await Harbour.NeedsAsync("", routes, Helpers)
+            await SampleWebApp.DescribeDependenciesAsync("", routes, Helpers)
         );
 
         string Map(string path, string call, string exception) =>
@@ -109,7 +109,7 @@ public sealed class ExceptionFlowTests
     public async Task A_handler_that_rethrows_conditionally_depends_on_its_condition(string handler, string expected) =>
         Assert.Equal(
             $"GET /: {expected}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $$"""app.MapGet("/", async (NpgsqlDataSource ships, int id) => { try { await ships.CountAsync(); } catch { {{handler}} } });"""
             )
@@ -121,7 +121,7 @@ public sealed class ExceptionFlowTests
     public async Task An_error_response_counts_if_its_condition_reads_what_the_handler_has_changed(string end, string expected) =>
         Assert.Equal(
             $"GET /: {expected}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $$"""
                 app.MapGet("/", async (NpgsqlDataSource ships, int id) =>
@@ -141,7 +141,7 @@ public sealed class ExceptionFlowTests
     public async Task A_completion_source_passes_an_exception_to_the_code_that_waits(string handler, string expected) =>
         Assert.StartsWith(
             $"GET /: {expected}",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $$"""
                 app.MapGet("/", async (NpgsqlDataSource ships) =>

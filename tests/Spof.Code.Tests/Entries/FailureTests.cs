@@ -1,10 +1,10 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>A handler is a substitute only where the work goes on with an answer.</summary>
+/// <summary>Tests that an exception handler is a fallback only if the request then gets a successful response.</summary>
 public sealed class FailureTests
 {
-    private static Task<string> WithHandler(string handler) =>
-        Harbour.NeedsAsync(
+    private static Task<string> AnalyzeWithHandler(string handler) =>
+        SampleWebApp.DescribeDependenciesAsync(
             "",
             """app.MapGet("/ships", Ships.CountAsync);""",
             $$"""
@@ -45,27 +45,27 @@ public sealed class FailureTests
     [InlineData("catch (RedisException) { throw; } catch (DbException) { return s_last; }", " (Soft)")]
     [InlineData("catch (Exception e) when (e is JsonException) { return s_last; }", "")]
     [InlineData("finally { s_last = null; }", "")]
-    public async Task An_error_answer_is_no_substitute(string handler, string level) =>
-        Assert.Equal($"GET /ships: Ships{level}\nstart-up:", await WithHandler(handler));
+    public async Task An_error_response_is_not_a_fallback(string handler, string level) =>
+        Assert.Equal($"GET /ships: Ships{level}\nstart-up:", await AnalyzeWithHandler(handler));
 
-    /// <summary>A second-level cache that is away costs time only; taking something out of it throws.</summary>
+    /// <summary>An unavailable second-level cache only adds latency, but removing an entry from it throws.</summary>
     [Theory]
     [InlineData("cache.GetOrCreateAsync(\"egg\", _ => ValueTask.FromResult(\"egg\")).AsTask()", "nest (Soft)")]
     [InlineData("cache.RemoveAsync(\"egg\").AsTask()", "nest")]
-    public async Task What_a_library_answers_without_its_server_is_soft(string call, string needs) =>
+    public async Task A_library_call_that_succeeds_without_its_server_is_a_soft_dependency(string call, string needs) =>
         Assert.Equal(
             $"GET /egg: {needs}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddStackExchangeRedisCache(o => o.Configuration = "nest:6379"); services.AddHybridCache();""",
                 $"""app.MapGet("/egg", (Microsoft.Extensions.Caching.Hybrid.HybridCache cache) => {call});"""
             )
         );
 
     [Fact]
-    public async Task What_is_kept_after_the_first_time_is_not_missed_later() =>
+    public async Task A_call_in_a_singleton_factory_is_only_a_startup_dependency() =>
         Assert.Equal(
             "GET /names: Ships (Start)\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddSingleton(all => { all.GetRequiredService<NpgsqlDataSource>().OpenConnection(); return new Names(); });",
                 """app.MapGet("/names", (Names names) => names.All);""",
                 "public class Names { public string[] All => []; }"
@@ -96,10 +96,10 @@ public sealed class FailureTests
         "return await Policy<object>.Handle<Exception>().FallbackAsync(0).ExecuteAsync(() => ships.CountAsync());",
         "Ships (Unknown)"
     )]
-    public async Task A_handler_counts_for_the_failures_that_come_to_it(string body, string needs) =>
+    public async Task A_handler_covers_only_the_failures_that_reach_it(string body, string needs) =>
         Assert.Equal(
             $"GET /ships: {needs}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """app.MapGet("/ships", Port.AskAsync);""",
                 $$"""

@@ -1,6 +1,6 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>What stands before some routes: filters and authentication.</summary>
+/// <summary>Tests filters and authentication that run before some routes.</summary>
 public class GuardTests
 {
     private const string Logbook = """
@@ -42,10 +42,10 @@ public class GuardTests
     [InlineData("Logged", "public class LoggedAttribute() : TypeFilterAttribute(typeof(Logbook));")]
     [InlineData("Logged", "public class Logged : ServiceFilterAttribute { public Logged() : base(typeof(Logbook)) { } }")]
     [InlineData("LoggedAttribute", "public class LoggedAttribute : ServiceFilterAttribute<Logbook>;")]
-    public async Task A_filter_counts_for_the_actions_that_its_attribute_stands_at(string attribute, string code) =>
+    public async Task A_filter_applies_to_the_actions_that_have_its_attribute(string attribute, string code) =>
         Assert.Equal(
             "GET /Docks/List:\nGET /Locks/List: Ships\nPOST /Docks/Book: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<Logbook>();",
                 "",
                 Logbook
@@ -67,7 +67,7 @@ public class GuardTests
             GET /Locks/List:
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 "",
                 """
@@ -93,10 +93,10 @@ public class GuardTests
     [InlineData("Add<Logbook>()")]
     [InlineData("Add(typeof(Logbook))")]
     [InlineData("AddService<Logbook>()")]
-    public async Task A_filter_of_all_actions_stands_before_no_page_and_no_mapped_route(string added) =>
+    public async Task A_global_action_filter_does_not_apply_to_pages_or_mapped_routes(string added) =>
         Assert.Equal(
             "GET /Docks/List: Ships\nGET /Map:\nGET /name:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 $"services.AddControllers(o => o.Filters.{added});",
                 """app.MapRazorPages(); app.MapGet("/name", () => "west");""",
                 Logbook + """public class DocksController : Controller { [HttpGet] public string List() => "all"; }""",
@@ -115,14 +115,14 @@ public class GuardTests
         " Ships (Unknown)",
         " Ships (Unknown)"
     )]
-    public async Task A_scheme_is_needed_where_a_request_has_to_be_signed_in_by_it(
+    public async Task An_authentication_scheme_is_required_by_the_routes_that_it_protects(
         string schemes,
         string signedIn,
         string open
     ) =>
         Assert.Equal(
             $"GET /Docks/Cookie:{open}\nGET /Docks/List:{signedIn}\nGET /Docks/Open:{open}\nGET /Docks/Pass: Ships\nGET /gate:{signedIn}\nGET /name:{open}\nstart-up:\nGET /health:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 $"services.AddAuthentication{schemes};",
                 """
                 var guarded = app.MapGroup("/").RequireAuthorization();
@@ -160,14 +160,14 @@ public class GuardTests
     )]
     [InlineData("services.AddAuthentication().AddOpenIdConnect(o => o.Events.OnTokenValidated = c => Check(c));", "", "")] // Only when somebody signs in.
     [InlineData("services.AddTransient<IClaimsTransformation, Ranks>();", " Ships", " Ships (Unknown)")]
-    public async Task What_checks_a_token_or_adds_claims_runs_for_each_request_that_brings_one(
+    public async Task Token_validation_and_claims_transformation_run_for_each_request_with_a_token(
         string setup,
         string signedIn,
         string open
     ) =>
         Assert.StartsWith(
             $"GET /gate:{signedIn}\nGET /name:{open}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 setup
                     + "static Task Check(BaseContext c) => c.HttpContext.RequestServices.GetRequiredService<NpgsqlDataSource>().CountAsync();",
                 """app.MapGet("/gate", [Authorize] () => "shut"); app.MapGet("/name", () => "west");""",
@@ -186,7 +186,7 @@ public class GuardTests
             consume Arrivals: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """
                 services.AddSignalR(o => o.AddFilter<Static>());
                 services.AddMassTransit(x => x.UsingInMemory((context, bus) => bus.UseConsumeFilter(typeof(Stamp<>), context)));
@@ -216,10 +216,10 @@ public class GuardTests
     [InlineData("""app.MapGet("/docks", () => "all").WithName("docks").WithQuota(); Quotas.WithQuota(app.MapGroup("/other"));""")]
     [InlineData("""var docks = app.NewVersionedApi().AddEndpointFilter<Quota>(); docks.MapGet("/docks", () => "all");""")]
     [InlineData("""app.MapGroup("/").MapDocks().WithQuota();""")]
-    public async Task A_filter_counts_wherever_it_is_said_on_a_route_or_its_group(string routes) =>
+    public async Task A_filter_applies_wherever_it_is_added_to_a_route_or_its_group(string routes) =>
         Assert.Equal(
             "GET /docks: Ships\nGET /name:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 routes + """app.MapGet("/name", () => "west");""",
                 $$"""
@@ -241,11 +241,11 @@ public class GuardTests
         );
 
     [Fact]
-    public async Task A_method_that_guards_many_routes_guards_the_last_too() =>
+    public async Task An_authorization_helper_applies_to_all_of_its_many_routes() =>
         Assert.Equal(
             300,
             (
-                await Harbour.NeedsAsync(
+                await SampleWebApp.DescribeDependenciesAsync(
                     "",
                     string.Concat(Enumerable.Range(0, 300).Select(i => $"""app.MapGet("/docks/{i}", () => 0).ForCrew();""")),
                     Crew
@@ -288,7 +288,7 @@ public class GuardTests
     )]
     [InlineData("", "; if (args.Length > 0) app.MapControllers().AllowAnonymous()", """[Rank("mate")]""", " Ships (Unknown)", "")]
     [InlineData("", "", """[Rank("mate")]""", " Ships (Unknown)", "")]
-    public async Task A_requirement_counts_however_its_policy_is_made(
+    public async Task A_requirement_applies_regardless_of_how_its_policy_is_built(
         string options,
         string convention,
         string attribute,
@@ -297,7 +297,7 @@ public class GuardTests
     ) =>
         Assert.StartsWith(
             $"GET /Docks/List:{guarded}\nGET /name:{other}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 $"services.AddAuthorization(o => {{ {options} }});",
                 $"""app.MapControllers(){convention}; app.MapGet("/name", () => "west");""",
                 Crew
@@ -310,7 +310,7 @@ public class GuardTests
         );
 
     [Fact]
-    public async Task What_a_library_calls_back_is_on_the_way() =>
+    public async Task A_callback_of_a_library_is_on_the_request_path() =>
         Assert.Equal(
             """
             GET /allowed: Ships
@@ -320,7 +320,7 @@ public class GuardTests
             POST /valid: Weather
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddHttpClient("pilots", c => c.BaseAddress = new Uri("http://pilots")).AddHttpMessageHandler<Signature>();""",
                 """
                 app.MapGet("/allowed", (IAuthorizationService rights, HttpContext c) => rights.AuthorizeAsync(c.User, null, new Crew()));

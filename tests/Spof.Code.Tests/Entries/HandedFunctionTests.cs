@@ -1,6 +1,6 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>Code that is not called where it is written.</summary>
+/// <summary>Tests delegates that are invoked somewhere other than where they are declared.</summary>
 public class HandedFunctionTests
 {
     [Theory]
@@ -13,10 +13,10 @@ public class HandedFunctionTests
     [InlineData("Calm += async () => await weather.NowAsync()", " Weather (Unknown)")]
     [InlineData("await Look(weather)", " Weather")]
     [InlineData("Look(weather)", " Weather (Soft)")]
-    public async Task A_function_counts_where_it_is_handed_on_or_called(string statement, string needs) =>
+    public async Task A_delegate_counts_where_it_is_passed_or_invoked(string statement, string needs) =>
         Assert.Equal(
             $"GET /now:{needs}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<Lookout>();",
                 """app.MapGet("/now", (Lookout lookout) => lookout.Go());""",
                 "",
@@ -42,10 +42,10 @@ public class HandedFunctionTests
     [InlineData("_timer = new Timer(Tick, null, 0, 1000)")]
     [InlineData("AppDomain.CurrentDomain.ProcessExit += async (_, _) => await weather.NowAsync()")]
     [InlineData("_ = weather.NowAsync()")]
-    public async Task What_a_worker_starts_or_subscribes_is_its_work(string statement) =>
+    public async Task Tasks_and_subscriptions_that_a_worker_starts_belong_to_the_worker(string statement) =>
         Assert.Equal(
             "background Watch: Weather\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddHostedService<Watch>();",
                 "",
                 $$"""
@@ -66,7 +66,7 @@ public class HandedFunctionTests
     public async Task A_request_of_an_unknown_type_may_go_to_any_handler(string call, string needs) =>
         Assert.Equal(
             $"PUT /count:{needs}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $"""app.MapPut("/count", (IMediator sender, Count count, string text) => {call});""",
                 """

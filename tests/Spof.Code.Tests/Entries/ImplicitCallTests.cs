@@ -52,7 +52,7 @@ public sealed class ImplicitCallTests
         var controller =
             $$"""public class DockController : ControllerBase { [HttpPost("/")] public int Add({{parameter}}) => 1; }""";
 
-        var needs = await Harbour.NeedsAsync("", "", Models + controller, Usings);
+        var needs = await SampleWebApp.DescribeDependenciesAsync("", "", Models + controller, Usings);
 
         Assert.StartsWith($"POST /:{expected}\n", needs, StringComparison.Ordinal);
     }
@@ -67,7 +67,7 @@ public sealed class ImplicitCallTests
     public async Task Writing_an_object_calls_its_members(string member, string result, string expected) =>
         Assert.StartsWith(
             $"GET /:{expected}\n",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $"""app.MapGet("/", (NpgsqlDataSource ships) => {result});""",
                 $"public class View(NpgsqlDataSource ships) {{ {member} }}",
@@ -82,7 +82,7 @@ public sealed class ImplicitCallTests
     public async Task A_query_in_a_result_runs_outside_the_try_statement(string result, string expected) =>
         Assert.StartsWith(
             $"GET /: {expected}\n",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddDbContext<PortContext>(options => options.UseNpgsql(settings.GetConnectionString("Port")));""",
                 $$"""app.MapGet("/", (PortContext port) => { try { return {{result}}; } catch { return Results.Ok(); } });""",
                 """
@@ -99,7 +99,7 @@ public sealed class ImplicitCallTests
     public async Task Only_a_snapshot_fills_its_options_for_each_request(string accessor, string expected) =>
         Assert.StartsWith(
             $"GET /: {expected}\n",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddOptions<Limits>().Configure<NpgsqlDataSource>((limits, ships) => limits.Ships = ships.CountAsync().Result);",
                 $"""app.MapGet("/", ({accessor}<Limits> limits) => limits.Value.Ships);""",
                 "public class Limits { public object? Ships { get; set; } }",
@@ -112,7 +112,7 @@ public sealed class ImplicitCallTests
     public async Task A_long_pipeline_of_closures_is_not_recursion() =>
         Assert.Equal(
             "GET /: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """app.MapGet("/", (NpgsqlDataSource ships) => Wrap(Wrap(Wrap(Wrap(Wrap(() => ships.CountAsync())))))());"""
                     + "static Func<Task> Wrap(Func<Task> next) => () => next();"
@@ -123,7 +123,7 @@ public sealed class ImplicitCallTests
     public async Task A_list_that_is_added_to_itself_does_not_exhaust_the_analysis() =>
         Assert.Equal(
             "GET /: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $$"""
                 app.MapGet("/", (NpgsqlDataSource ships) =>
@@ -158,7 +158,7 @@ public sealed class ImplicitCallTests
     {
         var route = """app.MapGet("/", () => 1).RequireAuthorization("pilot");""";
 
-        var needs = await Harbour.NeedsAsync(PilotPolicy, route, CreateHandler(body));
+        var needs = await SampleWebApp.DescribeDependenciesAsync(PilotPolicy, route, CreateHandler(body));
 
         Assert.StartsWith($"GET /: {expected}\n", needs, StringComparison.Ordinal);
     }
@@ -166,7 +166,7 @@ public sealed class ImplicitCallTests
     [Fact]
     public async Task A_page_requires_the_policy_that_a_convention_gives_to_its_folder()
     {
-        var needs = await Harbour.NeedsAsync(
+        var needs = await SampleWebApp.DescribeDependenciesAsync(
             PilotPolicy
                 + """services.AddRazorPages(o => o.Conventions.AuthorizeFolder("/Dock", "pilot").AllowAnonymousToPage("/Dock/Open"));""",
             "app.MapRazorPages();",
@@ -192,7 +192,11 @@ public sealed class ImplicitCallTests
             }
             """;
 
-        var needs = await Harbour.NeedsAsync("", routes, "public record Reply(System.Net.HttpStatusCode Code);");
+        var needs = await SampleWebApp.DescribeDependenciesAsync(
+            "",
+            routes,
+            "public record Reply(System.Net.HttpStatusCode Code);"
+        );
 
         Assert.StartsWith($"GET /: {expected}\n", needs, StringComparison.Ordinal);
     }
@@ -200,7 +204,7 @@ public sealed class ImplicitCallTests
     [Fact]
     public async Task A_delegate_in_a_channel_runs_in_the_worker_and_not_in_the_route()
     {
-        var needs = await Harbour.NeedsAsync(
+        var needs = await SampleWebApp.DescribeDependenciesAsync(
             "services.AddSingleton(Channel.CreateUnbounded<Func<Task>>()).AddHostedService<Crane>();",
             """app.MapPost("/", async (Channel<Func<Task>> work, Weather weather) => await work.Writer.WriteAsync(weather.NowAsync));""",
             """
@@ -226,7 +230,7 @@ public sealed class ImplicitCallTests
     {
         var route = """app.MapGet("/", async (Store store) => await store.ReadAsync());""";
 
-        var program = await Harbour.ReadAsync("services.AddScoped<Store>();", route, store);
+        var program = await SampleWebApp.ReadAsync("services.AddScoped<Store>();", route, store);
 
         Assert.Equal(isUnresolved, !program.Entries[0].Unknowns.IsEmpty);
     }

@@ -21,7 +21,7 @@ public sealed class IndirectionTests
     public async Task The_mediator_of_a_library_replaces_only_a_default_registration(string method, string expected) =>
         Assert.StartsWith(
             $"GET /:{expected}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 $"services.{method}<ISender, NoMediator>();",
                 """app.MapGet("/", (ISender sender) => sender.Send(new Count()));""",
                 Messages,
@@ -36,7 +36,7 @@ public sealed class IndirectionTests
     public async Task A_type_selects_the_keyed_service_that_has_it_as_its_key(string key, string expected) =>
         Assert.StartsWith(
             $"GET /:{expected}\n",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddKeyedScoped<IStep, Query>(typeof(int)).AddKeyedScoped<IStep, Idle>(typeof(string));",
                 $"""app.MapGet("/", (IServiceProvider provider) => provider.GetRequiredKeyedService<IStep>(typeof({key})).RunAsync());""",
                 """
@@ -52,7 +52,7 @@ public sealed class IndirectionTests
     public async Task Autofac_passes_a_connection_string_to_a_constructor() =>
         Assert.Equal(
             "GET /: Cargo\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """
                 var container = new Autofac.ContainerBuilder();
                 container.RegisterType<Hold>().As<IHold>().WithParameter("text", settings.GetConnectionString("Cargo"));
@@ -69,7 +69,7 @@ public sealed class IndirectionTests
     public async Task A_setup_class_gives_options_their_address() =>
         Assert.Equal(
             "GET /: Cargo\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.ConfigureOptions<HoldSetup>();",
                 """app.MapGet("/", (IOptions<Hold> hold) => new NpgsqlConnection(hold.Value.Target).OpenAsync());""",
                 """
@@ -89,7 +89,7 @@ public sealed class IndirectionTests
     public async Task A_second_client_is_a_fallback_only_if_its_address_differs(string key, string expected) =>
         Assert.Equal(
             $"GET /: {expected}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """app.MapGet("/", async (First first, Second second) => { try { await first.OpenAsync(); } catch { await second.OpenAsync(); } });""",
                 $$"""
@@ -103,7 +103,7 @@ public sealed class IndirectionTests
     public async Task A_default_method_of_a_Refit_interface_runs_in_the_process() =>
         Assert.Equal(
             "GET /: berths (Soft)\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddRefitClient<IBerths>().ConfigureHttpClient(c => c.BaseAddress = new Uri("http://berths"));""",
                 """app.MapGet("/", (IBerths berths) => berths.CountOrZeroAsync());""",
                 """
@@ -123,7 +123,7 @@ public sealed class IndirectionTests
     public async Task A_filter_for_one_gRPC_status_covers_only_some_outages(string filter, string level) =>
         Assert.Equal(
             $"GET /: berths{level}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddGrpcClient<Berths.BerthsClient>(o => o.Address = new Uri("http://berths"));""",
                 $$"""app.MapGet("/", async (Berths.BerthsClient berths) => { try { await berths.CountAsync(new()); } catch (RpcException e) {{filter}} { } });""",
                 "",
@@ -138,7 +138,7 @@ public sealed class IndirectionTests
     public async Task The_serializer_runs_a_query_inside_the_response(string response, string expected) =>
         Assert.Equal(
             $"GET /:{expected}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddDbContext<Hold>(o => o.UseNpgsql(settings.GetConnectionString("Cargo")));""",
                 $"""app.MapGet("/", (Hold db) => {response});""",
                 """
@@ -155,7 +155,7 @@ public sealed class IndirectionTests
     [InlineData("await Task.FromResult(Ledger.Format())", 0)]
     public async Task An_awaited_call_into_a_missing_package_is_unknown(string call, int expected)
     {
-        var project = await Harbour.ReadAsync("", $"""app.MapGet("/", async () => {call});""", "");
+        var project = await SampleWebApp.ReadAsync("", $"""app.MapGet("/", async () => {call});""", "");
 
         Assert.Equal(expected, project.Entries.Sum(entry => entry.Unknowns.Length));
     }
@@ -167,7 +167,7 @@ public sealed class IndirectionTests
     public async Task A_condition_keeps_no_literal_that_may_be_a_secret(string key, string literal, string expected) =>
         Assert.Equal(
             $"GET /: {expected}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $$"""app.MapGet("/", async (NpgsqlDataSource ships) => { if (settings["{{key}}"] == "{{literal}}") await ships.CountAsync(); });"""
             )
@@ -180,7 +180,7 @@ public sealed class IndirectionTests
 
         Assert.Equal(
             "start-up:\nGET /last: Ships\nGET /none:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 $"services.AddHealthChecks(){string.Concat(others)};",
                 """
                 app.MapHealthChecks("/last", new() { Predicate = check => check.Tags.Contains("t11") });

@@ -1,17 +1,19 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>Messages, events, jobs and queues in memory lead from an entry to other code of the process, or end there.</summary>
+/// <summary>
+/// Tests whether messages, events, jobs and in-memory queues connect an entry point to other code in the process.
+/// </summary>
 public sealed class MessageTests
 {
     [Fact]
-    public async Task A_behaviour_acts_on_the_messages_that_are_marked() =>
+    public async Task A_pipeline_behavior_applies_to_the_marked_messages() =>
         Assert.Equal(
             """
             GET /ships: Ships
             POST /ships: Ships, tides
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddMediatR(c => { c.RegisterServicesFromAssemblyContaining<Program>(); c.AddOpenBehavior(typeof(Guard<,>)); });",
                 """app.MapPost("/ships", (ISender sender) => sender.Send(new Moor())); app.MapGet("/ships", (ISender sender) => sender.Send(new Look()));""",
                 """
@@ -35,14 +37,14 @@ public sealed class MessageTests
         );
 
     [Fact]
-    public async Task A_behaviour_for_the_commands_of_one_module_leaves_those_of_another_alone_although_their_interfaces_have_one_name() =>
+    public async Task A_pipeline_behavior_ignores_commands_of_another_module_with_the_same_interface_name() =>
         Assert.Equal(
             """
             POST /bill: Ships
             POST /moor: Ships, tides
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddMediatR(c => c.AddOpenBehavior(typeof(Berths.Guard<,>)));",
                 """app.MapPost("/moor", (ISender sender) => sender.Send(new Berths.Moor())); app.MapPost("/bill", (ISender sender) => sender.Send(new Fees.Bill()));""",
                 """
@@ -71,15 +73,17 @@ public sealed class MessageTests
             )
         );
 
-    /// <summary>Whoever is named to a bus of one's own together with a message consumes it; whoever only has the shape does not.</summary>
+    /// <summary>
+    /// A type that is subscribed to a message on a custom bus is its consumer. A type that only has the same shape is not.
+    /// </summary>
     [Fact]
-    public async Task A_subscription_makes_a_consumer() =>
+    public async Task A_subscription_makes_a_type_a_consumer() =>
         Assert.Equal(
             """
             consume MoorClerk: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 "app.Services.GetRequiredService<IPost>().Subscribe<Moored, IClerk<Moored>>();",
                 """
@@ -100,7 +104,7 @@ public sealed class MessageTests
             POST /moor: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<Desk>();",
                 """app.MapPost("/moor", (Desk desk) => desk.DoAsync(new Moor())); app.MapPost("/leave", (Desk desk) => desk.DoAsync(new Leave()));""",
                 """
@@ -122,14 +126,14 @@ public sealed class MessageTests
         );
 
     [Fact]
-    public async Task All_listeners_of_an_event_hear_it_and_no_other() =>
+    public async Task An_event_reaches_all_of_its_listeners_and_no_others() =>
         Assert.Equal(
             """
             POST /in: Weather, tides (Soft)
             POST /out:
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<IHear<Arrived>, Greet>(); services.AddScoped<IHear<Arrived>, Score>(); services.AddScoped<IHear<Left>, Wave>(); services.AddScoped<Horn>();",
                 """app.MapPost("/in", (Horn horn) => horn.BlowAsync(new Arrived())); app.MapPost("/out", (Horn horn) => horn.BlowAsync(new Left()));""",
                 """
@@ -150,14 +154,14 @@ public sealed class MessageTests
         );
 
     [Fact]
-    public async Task A_queue_in_memory_ends_the_way_of_a_route_and_begins_that_of_a_worker() =>
+    public async Task An_in_memory_queue_ends_the_path_of_a_route_and_starts_that_of_a_worker() =>
         Assert.Equal(
             """
             POST /ships:
             background Clerk: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddSingleton(System.Threading.Channels.Channel.CreateUnbounded<string>()); services.AddHostedService<Clerk>();",
                 """app.MapPost("/ships", (string name, System.Threading.Channels.Channel<string> queue) => queue.Writer.WriteAsync(name));""",
                 """
@@ -176,14 +180,14 @@ public sealed class MessageTests
         );
 
     [Fact]
-    public async Task A_job_needs_its_store_and_its_work_and_who_queues_it_the_store_alone() =>
+    public async Task A_job_requires_its_store_and_its_calls_and_its_enqueuer_requires_only_the_store() =>
         Assert.Equal(
             """
             POST /report: Jobs
             job Reporter.SendAsync: Jobs, Weather
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddTransient<Reporter>(); services.AddHangfire(h => h.UsePostgreSqlStorage(o => o.UseNpgsqlConnection(settings.GetConnectionString("Jobs"))));""",
                 """app.MapPost("/report", (IBackgroundJobClient jobs) => jobs.Enqueue<Reporter>(r => r.SendAsync()));""",
                 "public class Reporter(Weather weather) { public Task SendAsync() => weather.NowAsync(); }"
@@ -191,14 +195,14 @@ public sealed class MessageTests
         );
 
     [Fact]
-    public async Task An_event_reaches_the_handlers_of_its_type_of_its_base_and_of_all_events_and_no_other() =>
+    public async Task An_event_reaches_only_the_handlers_of_its_type_its_base_type_and_all_events() =>
         Assert.Equal(
             """
             POST /leave: Weather
             POST /moor: Ships, Weather, tides
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddMediatR(c => c.RegisterServicesFromAssemblyContaining<Program>());",
                 """app.MapPost("/moor", (IPublisher all) => all.Publish(new Moored())); app.MapPost("/leave", (IPublisher all) => all.Publish(new Left()));""",
                 """
@@ -215,13 +219,13 @@ public sealed class MessageTests
     [Theory]
     [InlineData(2)]
     [InlineData(40)]
-    public async Task A_handler_is_found_however_large_the_type_of_its_answer_is(int outcomes)
+    public async Task A_handler_is_found_regardless_of_the_size_of_its_response_type(int outcomes)
     {
         var answer = $"({string.Join(", ", Enumerable.Repeat("List<string>", outcomes))})";
 
         Assert.Equal(
             "GET /ships: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddMediatR(c => c.RegisterServicesFromAssemblyContaining<Program>());",
                 """app.MapGet("/ships", (ISender sender) => sender.Send(new Look()));""",
                 $$"""

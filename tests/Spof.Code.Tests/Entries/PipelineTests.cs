@@ -1,6 +1,6 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>What a request passes before its route: middleware in the pipeline and in its branches.</summary>
+/// <summary>Tests the middleware that runs before a route, in the pipeline and in its branches.</summary>
 public class PipelineTests
 {
     private const string Toll = """
@@ -26,7 +26,7 @@ public class PipelineTests
     [InlineData("""c.Request.Path.StartsWithSegments("/docks") && c.Request.Query.ContainsKey("fresh")""", "some no some some")]
     [InlineData("""c.Request.Path.StartsWithSegments("/docks") || c.Request.Query.ContainsKey("fresh")""", "yes some some yes")]
     [InlineData("""c.Request.Path.StartsWithSegments(settings["Tolled"])""", "some some some some")]
-    public async Task A_branch_counts_for_the_routes_that_its_predicate_takes(string predicate, string passes)
+    public async Task A_branch_applies_to_the_routes_that_match_its_predicate(string predicate, string passes)
     {
         var needs = passes
             .Split(' ')
@@ -42,7 +42,11 @@ public class PipelineTests
 
         Assert.Equal(
             $"GET /docks:{needs[0]}\nGET /docksides:{needs[1]}\nGET /{{page}}:{needs[2]}\nPOST /docks/{{id}}:{needs[3]}\nstart-up:",
-            await Harbour.NeedsAsync("", $"app.UseWhen(c => {predicate}, b => b.UseMiddleware<Toll>());\n{Routes}", Toll)
+            await SampleWebApp.DescribeDependenciesAsync(
+                "",
+                $"app.UseWhen(c => {predicate}, b => b.UseMiddleware<Toll>());\n{Routes}",
+                Toll
+            )
         );
     }
 
@@ -69,10 +73,10 @@ public class PipelineTests
     )]
     [InlineData("""app.UseElsewhere(b => b.UseTolls());""", " tides (Unknown)", " tides (Unknown)")]
     [InlineData("", "", "")]
-    public async Task A_step_in_a_method_stands_where_that_is_called(string pipeline, string docks, string name) =>
+    public async Task Middleware_added_in_a_method_takes_the_position_of_the_call(string pipeline, string docks, string name) =>
         Assert.Equal(
             $"GET /docks:{docks}\nGET /name:{name}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 pipeline + """app.MapGet("/docks", () => "all"); app.MapGet("/name", () => "west");""",
                 Toll
@@ -81,7 +85,7 @@ public class PipelineTests
         );
 
     [Fact]
-    public async Task A_branch_that_does_not_rejoin_is_a_route_and_so_is_the_end_of_the_pipeline() =>
+    public async Task A_branch_that_does_not_rejoin_and_terminal_middleware_are_routes() =>
         Assert.Equal(
             """
             ANY /gate: tides
@@ -90,7 +94,7 @@ public class PipelineTests
             GET /name:
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 app.Map("/gate", gate => gate.UseMiddleware<Toll>());
@@ -103,13 +107,16 @@ public class PipelineTests
         );
 
     [Fact]
-    public async Task What_another_object_runs_is_no_route() =>
+    public async Task A_Run_call_on_another_object_is_not_a_route() =>
         Assert.Equal(
             "start-up: Weather",
-            await Harbour.NeedsAsync("", "await Task.Run(() => app.Services.GetRequiredService<Weather>().NowAsync());")
+            await SampleWebApp.DescribeDependenciesAsync(
+                "",
+                "await Task.Run(() => app.Services.GetRequiredService<Weather>().NowAsync());"
+            )
         );
 
-    /// <summary>Run without Redis, with ASP.NET Core 10: a session is empty, unless it is loaded by hand.</summary>
+    /// <summary>Measured with ASP.NET Core 10 and Redis unavailable: a session is empty unless it is loaded explicitly.</summary>
     [Theory]
     [InlineData(
         """services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = () => Task.FromResult(Shared.Tides));""",
@@ -117,14 +124,14 @@ public class PipelineTests
         "tides (Soft)"
     )]
     [InlineData("""services.AddDistributedMemoryCache();""", "", "")]
-    public async Task A_session_asks_the_cache_that_keeps_it(string cache, string loaded, string read) =>
+    public async Task A_session_depends_on_the_cache_that_stores_it(string cache, string loaded, string read) =>
         Assert.Equal(
             $"GET /Berths/Mine: {read}\nGET /loaded: {loaded}\nGET /name:\nGET /seen: {read}\nGET /seen/last: {read}\nstart-up:".Replace(
                 ": \n",
                 ":\n",
                 StringComparison.Ordinal
             ),
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddSession();" + cache,
                 """
                 app.UseSession();
@@ -147,10 +154,10 @@ public class PipelineTests
         );
 
     [Fact]
-    public async Task A_long_condition_is_read_once() =>
+    public async Task A_long_condition_is_evaluated_once() =>
         Assert.Equal(
             "GET /ships: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $$"""app.MapGet("/ships", async (int n, NpgsqlDataSource ships) => { if ({{string.Join(" && ", Enumerable.Range(0, 60).Select(i => $"n != {i}"))}}) { await ships.CountAsync(); } });"""
             )

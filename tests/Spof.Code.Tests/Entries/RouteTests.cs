@@ -1,10 +1,10 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>Routes of every style, with what a request passes before them.</summary>
+/// <summary>Tests routes of every style, including the code that runs before them.</summary>
 public sealed class RouteTests
 {
     [Fact]
-    public async Task A_filter_of_a_group_counts_for_all_of_its_routes() =>
+    public async Task A_filter_of_a_group_applies_to_all_of_its_routes() =>
         Assert.Equal(
             """
             GET /api/name: tides
@@ -12,7 +12,7 @@ public sealed class RouteTests
             GET /ships: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 var api = app.MapGroup("/api").AddEndpointFilter<Quota>();
@@ -34,7 +34,7 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task A_query_asks_its_store_whatever_it_takes_and_selects() =>
+    public async Task A_query_requires_its_store_regardless_of_its_LINQ_operators() =>
         Assert.Equal(
             """
             GET /first: Ships
@@ -42,7 +42,7 @@ public sealed class RouteTests
             GET /shown: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddDbContext<Fleet>(o => o.UseNpgsql(settings.GetConnectionString(\"Ships\")));",
                 """
                 app.MapGet("/first", (Fleet fleet) => fleet.Ships.Where(s => s.Length > 9).OrderBy(s => s).Take(20).Select(s => new { s.Length }).ToListAsync());
@@ -58,7 +58,7 @@ public sealed class RouteTests
 
     /// <summary>No evaluated code maps the component, and nothing uses the other class.</summary>
     [Fact]
-    public async Task What_a_framework_finds_by_itself_stands_for_itself() =>
+    public async Task A_class_that_a_framework_discovers_is_its_own_entry_point() =>
         Assert.Equal(
             """
             GET /name:
@@ -66,7 +66,7 @@ public sealed class RouteTests
             start-up:
             class Board: Ships, Weather
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 app.MapGet("/name", () => "west");
@@ -86,14 +86,14 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task Every_request_passes_the_middleware_and_its_error_page_is_no_answer() =>
+    public async Task Middleware_applies_to_every_request_and_its_error_page_is_not_a_fallback() =>
         Assert.Equal(
             """
             GET /name: tides
             GET /ships: Ships, tides
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 app.UseMiddleware<Sorry>();
@@ -121,7 +121,7 @@ public sealed class RouteTests
             POST /gate: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """
                 services.AddSingleton<IAuthorizationHandler, CrewCheck>();
                 services.AddAuthorizationBuilder().AddPolicy("crew", p => p.AddRequirements(new Crew())).AddPolicy("guests", p => p.RequireAuthenticatedUser());
@@ -137,16 +137,19 @@ public sealed class RouteTests
             )
         );
 
-    /// <summary>By the usual convention the area stands before the controller; users are kept where the context of their store lies.</summary>
+    /// <summary>
+    /// By convention, the area precedes the controller in the path. Users are stored in the database of the user store's
+    /// DbContext.
+    /// </summary>
     [Fact]
-    public async Task Actions_ask_for_users_and_by_queries() =>
+    public async Task Actions_require_the_database_through_UserManager_and_query_expressions() =>
         Assert.Equal(
             """
             GET /Deck/Crew/List: Crews
             POST /Deck/Crew/Hire: Crews
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """
                 services.AddDbContext<CrewContext>(o => o.UseNpgsql(settings.GetConnectionString("Crews")));
                 services.AddIdentity<Sailor, Rank>().AddUserStore<SailorStore>();
@@ -167,7 +170,7 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task An_inherited_action_asks_what_the_derived_controller_says() =>
+    public async Task An_inherited_action_uses_the_overrides_of_the_derived_controller() =>
         Assert.Equal(
             """
             GET /Boats: Ships
@@ -176,7 +179,7 @@ public sealed class RouteTests
             GET /Buoys/kind:
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddControllers();",
                 "app.MapControllers();",
                 """
@@ -194,14 +197,14 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task A_page_needs_what_its_markup_asks() =>
+    public async Task A_page_requires_what_its_markup_calls() =>
         Assert.Equal(
             """
             GET /:
             GET /Ships: Ships
             start-up:
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddScoped<Fleet>(); services.AddRazorPages();",
                 "app.MapRazorPages();",
                 "public class Fleet(NpgsqlDataSource ships) { public Task<object?> CountAsync() => ships.CountAsync(); }",
@@ -215,24 +218,24 @@ public sealed class RouteTests
     [InlineData(
         "var checks = services.AddHealthChecks(); checks.AddCheck(\"self\", () => HealthCheckResult.Healthy()).AddNpgSql(settings.GetConnectionString(\"Ships\")!);"
     )]
-    public async Task A_health_page_needs_what_its_filter_lets_through(string checks) =>
+    public async Task A_health_endpoint_requires_the_checks_that_match_its_predicate(string checks) =>
         Assert.Equal(
             """
             start-up:
             GET /live:
             GET /ready: Ships
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 checks,
                 """app.MapHealthChecks("/ready"); app.MapHealthChecks("/live", new() { Predicate = _ => false });"""
             )
         );
 
     [Fact]
-    public async Task Start_up_needs_what_it_asks_outside_of_development() =>
+    public async Task Startup_requires_what_it_calls_outside_of_development() =>
         Assert.Equal(
             "start-up: Ships",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 await app.Services.GetRequiredService<NpgsqlDataSource>().CountAsync();
@@ -245,17 +248,17 @@ public sealed class RouteTests
     public async Task A_secret_in_a_path_is_not_shown() =>
         Assert.Equal(
             "GET /in/***:\nGET /ships/{id:regex}/log:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """app.MapGet("/in/Autumn2031!x7", () => 1); app.MapGet("/ships/{id:regex(^Autumn2031$)}/log", () => 1);"""
             )
         );
 
     [Fact]
-    public async Task Constants_that_are_made_of_each_other_end() =>
+    public async Task The_evaluation_of_circular_constants_terminates() =>
         Assert.Equal(
             "GET /{Paths.A}:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 "app.MapGet(Paths.A, () => 1);",
                 "public static class Paths { public static string A => B; public static string B => A; }"
@@ -263,10 +266,10 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task An_override_takes_the_route_of_its_base_and_a_controller_needs_no_base() =>
+    public async Task An_override_inherits_its_route_and_a_controller_needs_no_base_class() =>
         Assert.Equal(
             "GET /docks/called/{name}:\nGET /docks/{id}: Weather\nGET /locks/a:\nGET /locks/b:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 "",
                 """
@@ -282,10 +285,10 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task Routes_that_are_mapped_on_two_groups_are_on_both() =>
+    public async Task Routes_that_are_mapped_on_two_groups_appear_in_both() =>
         Assert.Equal(
             "GET /v1/docks:\nGET /v2/docks:\nGET /v2/locks:\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """app.MapGroup("/v1").MapDocks(); var second = app.MapGroup("/v2"); second.MapDocks(); Locks.Add(second); Cranes.Add(app.MapGroup("/v3"));""",
                 """
@@ -297,7 +300,7 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task An_action_needs_what_its_view_and_the_layout_ask() =>
+    public async Task An_action_requires_what_its_view_and_layout_call() =>
         Assert.Equal(
             """
             GET /Docks/Count:
@@ -307,7 +310,7 @@ public sealed class RouteTests
             start-up:
             class _Tide: tides
             """,
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 "",
                 """
@@ -338,13 +341,16 @@ public sealed class RouteTests
     [InlineData(""" "/hook/in/invoice106" """, "/hook/in/***")]
     [InlineData(""" "/files/{name}.{kind?}" """, "/files/{name}.{kind?}")]
     public async Task A_secret_beside_a_parameter_is_not_shown(string path, string shown) =>
-        Assert.Equal($"POST {shown}:\nstart-up:", await Harbour.NeedsAsync("", $"app.MapPost({path}, () => 0);"));
+        Assert.Equal(
+            $"POST {shown}:\nstart-up:",
+            await SampleWebApp.DescribeDependenciesAsync("", $"app.MapPost({path}, () => 0);")
+        );
 
     [Fact]
-    public async Task A_text_that_holds_itself_many_times_ends() =>
+    public async Task The_evaluation_of_a_string_that_repeatedly_includes_itself_terminates() =>
         Assert.StartsWith(
             "GET /{Texts.Path}",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 "app.MapGet(Texts.Path, () => 0);",
                 $$"""public static class Texts { public static string Path = $"{{string.Concat(Enumerable.Repeat("{Path}", 9))}}"; }"""
@@ -353,10 +359,10 @@ public sealed class RouteTests
         );
 
     [Fact]
-    public async Task A_context_is_known_although_a_call_beside_its_connection_is_not() =>
+    public async Task A_DbContext_is_resolved_even_if_a_call_next_to_its_connection_is_not() =>
         Assert.Equal(
             "POST /save: crews\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 """services.AddDbContext<Crews>(o => o.UseNpgsql("Host=crews").UseSnakeCaseNamingConvention());""",
                 """app.MapPost("/save", (Crews crews) => crews.SaveChangesAsync());""",
                 "public class Crews(DbContextOptions<Crews> options) : DbContext(options);"

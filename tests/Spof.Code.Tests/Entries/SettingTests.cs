@@ -1,6 +1,6 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>Code that runs only where a setting says so is told with that setting.</summary>
+/// <summary>Tests that code that depends on a setting is reported with that setting.</summary>
 public sealed class SettingTests
 {
     private const string Settings = """
@@ -23,13 +23,13 @@ public sealed class SettingTests
     public async Task A_condition_names_its_setting(string condition, string expected) =>
         Assert.Equal(
             $"GET /ships: Ships{(expected.Length == 0 ? "" : $" if {expected}")}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, IConfiguration settings) => {{ if ({condition}) {{ await ships.CountAsync(); }} }});"
             )
         );
 
-    /// <summary>What must be there chooses nothing, nor does what changes later, nor what leads there either way.</summary>
+    /// <summary>A setting is not a condition if it is mandatory, changes later, or reaches the call with either value.</summary>
     [Theory]
     [InlineData(
         "if (string.IsNullOrEmpty(settings[\"Search:Key\"])) { throw new InvalidOperationException(); } await ships.CountAsync();"
@@ -43,10 +43,10 @@ public sealed class SettingTests
     [InlineData(
         "if (settings.GetValue<bool>(\"Search:Count\")) { await ships.CountAsync(); } else { await ships.CountAsync(); }"
     )]
-    public async Task A_setting_without_a_say_is_not_named(string body) =>
+    public async Task A_setting_that_does_not_affect_the_call_is_not_named(string body) =>
         Assert.Equal(
             "GET /ships: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, IConfiguration settings) => {{ {body} }});"
             )
@@ -60,17 +60,17 @@ public sealed class SettingTests
         "Lookup:Engine is not a or b"
     )]
     [InlineData("return search.Value.Engine switch { \"a\" => await ships.CountAsync(), _ => 0 };", "Lookup:Engine is a")]
-    public async Task A_settings_object_stands_for_its_section(string body, string expected) =>
+    public async Task A_settings_object_represents_its_configuration_section(string body, string expected) =>
         Assert.Equal(
             $"GET /ships: Ships if {expected}\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.Configure<Search>(settings.GetSection(\"Lookup\"));",
                 $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, Microsoft.Extensions.Options.IOptions<Search> search) => {{ {body} }});",
                 Settings
             )
         );
 
-    /// <summary>The last registration wins, where its branch is taken.</summary>
+    /// <summary>The last registration wins if its branch is taken.</summary>
     [Theory]
     [InlineData(
         "if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); } else { services.AddScoped<IStore, Land>(); }"
@@ -85,24 +85,32 @@ public sealed class SettingTests
     public async Task A_setting_chooses_the_class_of_a_service(string services) =>
         Assert.Equal(
             "GET /ships: Ships if Store is sea\nstart-up:",
-            await Harbour.NeedsAsync(services, "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());", Stores)
+            await SampleWebApp.DescribeDependenciesAsync(
+                services,
+                "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());",
+                Stores
+            )
         );
 
     [Theory]
     [InlineData("services.AddScoped<IStore, Land>(); services.TryAddScoped<IStore, Sea>();", "")]
     [InlineData("services.TryAddScoped<IStore, Sea>(); services.TryAddScoped<IStore, Land>();", " Ships")]
     [InlineData("services.TryAddScoped<IStore, Land>(); services.AddScoped<IStore, Sea>();", " Ships")]
-    public async Task Who_gives_way_stands_only_where_nobody_did_before(string services, string needs) =>
+    public async Task A_TryAdd_registration_applies_only_if_no_earlier_one_does(string services, string needs) =>
         Assert.Equal(
             $"GET /ships:{needs}\nstart-up:",
-            await Harbour.NeedsAsync(services, "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());", Stores)
+            await SampleWebApp.DescribeDependenciesAsync(
+                services,
+                "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());",
+                Stores
+            )
         );
 
     [Fact]
     public async Task Several_settings_decide_together() =>
         Assert.Equal(
             "GET /ships: Ships if Search:Count is true if Store is sea\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); } else { services.AddScoped<IStore, Land>(); }",
                 "app.MapGet(\"/ships\", async (IStore store) => { if (settings.GetValue<bool>(\"Search:Count\")) { await store.CountAsync(); } });",
                 Stores
@@ -110,10 +118,10 @@ public sealed class SettingTests
         );
 
     [Fact]
-    public async Task A_class_for_development_alone_stands_for_nothing() =>
+    public async Task A_class_registered_only_in_development_is_ignored() =>
         Assert.Equal(
             "GET /ships: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "if (builder.Environment.IsDevelopment()) { services.AddScoped<IStore, Land>(); } else { services.AddScoped<IStore, Sea>(); }",
                 "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());",
                 Stores
@@ -127,10 +135,10 @@ public sealed class SettingTests
         """;
 
     [Fact]
-    public async Task The_many_settings_of_a_class_that_no_route_reaches_leave_that_of_a_route_known() =>
+    public async Task Many_settings_in_an_unreachable_class_do_not_hide_the_setting_of_a_route() =>
         Assert.Contains(
             "GET /ships: Ships if Zed is true\n",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """app.MapGet("/ships", async (IConfiguration all, NpgsqlDataSource ships) => { if (all.GetValue<bool>("Zed")) await ships.CountAsync(); });""",
                 $$"""

@@ -31,13 +31,17 @@ public sealed class StartupTests
     public async Task A_setting_selects_the_implementation(string services) =>
         Assert.Equal(
             "GET /: Ships if Store is sea, Weather if Store is sky\nstart-up:",
-            await Harbour.NeedsAsync(services, """app.MapGet("/", (IStore store) => store.ReadAsync());""", Stores)
+            await SampleWebApp.DescribeDependenciesAsync(
+                services,
+                """app.MapGet("/", (IStore store) => store.ReadAsync());""",
+                Stores
+            )
         );
 
     [Fact]
     public async Task A_base_class_has_the_address_that_each_derived_class_passes()
     {
-        var project = await Harbour.ReadAsync(
+        var project = await SampleWebApp.ReadAsync(
             "services.AddScoped<Crews>().AddScoped<Cargo>();",
             """app.MapGet("/crews", (Crews crews) => crews.OpenAsync()); app.MapGet("/cargo", (Cargo cargo) => cargo.OpenAsync());""",
             """
@@ -47,7 +51,7 @@ public sealed class StartupTests
             """
         );
 
-        Assert.Equal("GET /cargo: Host\nGET /crews: Crews\nstart-up:", Harbour.Describe(project));
+        Assert.Equal("GET /cargo: Host\nGET /crews: Crews\nstart-up:", SampleWebApp.Describe(project));
         Assert.DoesNotContain(project.Dependencies, dependency => dependency.Address.UnknownReason is not null);
     }
 
@@ -55,7 +59,7 @@ public sealed class StartupTests
     public async Task Modules_that_reflection_finds_are_mapped_on_their_group() =>
         Assert.Equal(
             "GET /api/ships: Ships\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 var group = app.MapGroup("/api");
@@ -92,7 +96,7 @@ public sealed class StartupTests
     public async Task An_action_has_the_paths_that_are_mapped(string routes, string expected) =>
         Assert.Equal(
             expected + "start-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 routes,
                 "",
@@ -121,14 +125,17 @@ public sealed class StartupTests
     public async Task The_startup_is_the_path_that_runs_the_host(string code, string expected) =>
         Assert.Equal(
             expected,
-            await Harbour.NeedsAsync("", "var ships = app.Services.GetRequiredService<NpgsqlDataSource>();" + code)
+            await SampleWebApp.DescribeDependenciesAsync(
+                "",
+                "var ships = app.Services.GetRequiredService<NpgsqlDataSource>();" + code
+            )
         );
 
     [Fact]
     public async Task The_host_waits_for_a_hosted_service_to_start() =>
         Assert.Equal(
             "start-up: Ships",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "services.AddHostedService<Upgrade>();",
                 "",
                 """
@@ -145,7 +152,7 @@ public sealed class StartupTests
     public async Task A_Blazor_page_includes_its_layout_and_children_and_posts_its_events() =>
         Assert.Equal(
             "GET /about: tides\nGET /menu: Ships, tides\nPOST /menu: Ships, Weather, tides\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 "app.MapRazorComponents<Harbour.App>();",
                 "",

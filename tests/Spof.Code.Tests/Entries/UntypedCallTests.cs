@@ -1,6 +1,6 @@
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>A call that cannot be followed is "perhaps", never "no".</summary>
+/// <summary>Tests that a call that cannot be resolved is treated as possible, never as absent.</summary>
 public class UntypedCallTests
 {
     private const string Handlers = """
@@ -39,10 +39,10 @@ public class UntypedCallTests
     [InlineData("await Kept.Run(all.Last());", "Ships")]
     [InlineData("dynamic handler = all.Last(); await handler.HandleAsync(new Arrival(), name);", "")]
     [InlineData("var ofLibrary = c.Features.First(); await ofLibrary.Value.HandleAsync(new Arrival());", "")]
-    public async Task A_call_on_an_object_of_an_unknown_class_may_run_each_method_that_fits(string body, string needs) =>
+    public async Task A_call_on_an_object_of_an_unknown_class_may_run_each_matching_method(string body, string needs) =>
         Assert.Equal(
             $"POST /arrive: {needs}".TrimEnd() + "\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 $$"""app.MapPost("/arrive", async (string name, HttpContext c, Handlers all) => { {{body}} });""",
                 Handlers
@@ -50,10 +50,10 @@ public class UntypedCallTests
         );
 
     [Fact]
-    public async Task An_extension_of_a_client_is_not_that_of_a_dictionary() =>
+    public async Task A_client_extension_method_is_not_confused_with_a_dictionary_extension_method() =>
         Assert.Equal(
             "GET /header:\nGET /known:\nGET /tide: tides\nstart-up:",
-            await Harbour.NeedsAsync(
+            await SampleWebApp.DescribeDependenciesAsync(
                 "",
                 """
                 app.MapGet("/header", (HttpContext c) => c.Request.Headers.TryGetValue("tide", out var tide));

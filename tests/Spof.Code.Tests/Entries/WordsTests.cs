@@ -4,13 +4,15 @@ using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Tests.Entries;
 
-/// <summary>The analyzers and the model call the same thing by the same word: one is taken for the other by its place.</summary>
+/// <summary>
+/// Tests that the analyzers and the model use the same enum members in the same order, because values are converted by position.
+/// </summary>
 public sealed class WordsTests
 {
     [Fact]
-    public void Kinds_of_entries_and_levels_of_needs_agree()
+    public void Entry_kinds_and_dependency_strengths_match_between_the_analyzers_and_the_model()
     {
         Assert.Equal(Enum.GetNames<EntryKind>(), Enum.GetNames<EntryCategory>());
-        Assert.Equal(Enum.GetNames<NeedLevel>(), Enum.GetNames<Need>());
+        Assert.Equal(Enum.GetNames<DependencyImpact>(), Enum.GetNames<CallDependencyStrength>());
     }
 }

@@ -10,7 +10,9 @@ using Spof.Model;
 
 namespace Spof.Code.Tests.Harness;
 
-/// <summary>A repository in a temporary folder. Its package folder is empty unless a test fills it, so that nothing of this machine matters.</summary>
+/// <summary>
+/// A repository in a temporary folder. Its package folder is empty unless a test fills it, so tests do not depend on the machine.
+/// </summary>
 internal sealed class Repository : IDisposable
 {
     /// <summary>Assemblies of the framework and of the packages that tests compile against.</summary>
@@ -31,34 +33,34 @@ internal sealed class Repository : IDisposable
 
     public string Root => Path.Combine(_base, "repo");
 
-    /// <summary>Beside the root, outside what is scanned.</summary>
+    /// <summary>A sibling folder of the root that is not scanned.</summary>
     public string Outside => Path.Combine(_base, "outside");
 
     public string Packages => Path.Combine(_base, "packages");
 
     public string this[string path] => Path.Combine(Root, path.Replace('/', Path.DirectorySeparatorChar));
 
-    public Repository With(string path, string text)
+    public Repository AddFile(string path, string text)
     {
         Write(this[path], text);
         return this;
     }
 
-    public Repository WithOutside(string path, string text)
+    public Repository AddFileOutsideRoot(string path, string text)
     {
         Write(Path.Combine(Outside, path), text);
         return this;
     }
 
-    /// <summary>A file of a restored package, by its path below the package folder: <c>id/version/…</c>.</summary>
-    public Repository WithPackageFile(string path, string text)
+    /// <summary>Adds a file of a restored package by its path below the package folder: <c>id/version/…</c>.</summary>
+    public Repository AddPackageFile(string path, string text)
     {
         Write(Path.Combine(Packages, path.Replace('/', Path.DirectorySeparatorChar)), text);
         return this;
     }
 
-    /// <summary>A restored package with one assembly compiled from the source.</summary>
-    public Repository WithPackage(
+    /// <summary>Adds a restored package with one assembly compiled from the source.</summary>
+    public Repository AddPackage(
         string id,
         string version,
         string source,
@@ -80,8 +82,8 @@ internal sealed class Repository : IDisposable
         return this;
     }
 
-    /// <summary>Real packages as this machine restored them; without ids all of them.</summary>
-    public Repository WithRestored(params string[] ids)
+    /// <summary>Adds real packages that are restored on this machine. Adds all of them if no IDs are given.</summary>
+    public Repository AddRestoredPackages(params string[] ids)
     {
         var library = Bag.First(p => p.EndsWith("StackExchange.Redis.dll", StringComparison.Ordinal));
         var folder = library[..library.IndexOf("stackexchange.redis", StringComparison.Ordinal)];
@@ -118,10 +120,10 @@ internal sealed class Repository : IDisposable
                 TargetPath = target,
                 Exclude = [.. exclude ?? []],
                 MaxParallelism = parallelism,
-                IsExact = isExact,
-                BinaryLog = binaryLog,
+                UseDesignTimeBuild = isExact,
+                BinaryLogPath = binaryLog,
                 CacheFolder = cache,
-                Restores = restores,
+                ShouldRestorePackages = restores,
                 Budget = budget,
                 PackageFolders = [Packages],
             },
@@ -132,18 +134,22 @@ internal sealed class Repository : IDisposable
     public ProjectFile ReadProject(string path) =>
         new ProjectFileReader(new ScanRoot(Root), _ => false).Read(this[path], solution: null);
 
-    /// <summary>The compilation of one project that references no other.</summary>
+    /// <summary>Compiles one project that has no project references.</summary>
     public CSharpCompilation Compile(string path) => Compile(path, []);
 
     public CSharpCompilation Compile(string path, IReadOnlyList<ProjectFile> referenced)
     {
         var root = new ScanRoot(Root);
-        var reading = new ProjectReading(ReadProject(path));
-        var packages = new PackageFolders([Packages]);
-        var resolver = new ReferenceResolver(root, new FrameworkAssemblies(SdkLocation.Folders(), packages.Paths), packages);
+        var reading = new ProjectAnalysisState(ReadProject(path));
+        var packages = new LocalPackageCache([Packages]);
+        var resolver = new ReferenceResolver(
+            root,
+            new FrameworkAssemblyLocator(SdkLocation.GetDotnetFolders(), packages.Paths),
+            packages
+        );
         reading.References = resolver.Resolve(reading.File, referenced);
-        reading.Sources = new SourceSet(root, new()).Parse(reading.File, CancellationToken.None);
-        reading.Compile([]);
+        reading.Sources = new ProjectSourceParser(root, new()).Parse(reading.File, CancellationToken.None);
+        reading.CreateCompilation([]);
         return reading.Compilation!;
     }
 
@@ -156,13 +162,15 @@ internal sealed class Repository : IDisposable
     }
 }
 
-internal static class Compilations
+internal static class CompilationTestExtensions
 {
-    public static ImmutableArray<string> Errors(this Compilation compilation) =>
+    public static ImmutableArray<string> GetErrors(this Compilation compilation) =>
         [.. compilation.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).Select(d => d.ToString())];
 
-    /// <summary>The method that a call by that name is bound to, as "Type.Method"; null when it is not bound.</summary>
-    public static string? Bound(this Compilation compilation, string method)
+    /// <summary>
+    /// Returns the method that a call with this name binds to, as "Type.Method", or null if the call does not bind.
+    /// </summary>
+    public static string? GetBoundMethod(this Compilation compilation, string method)
     {
         foreach (var tree in compilation.SyntaxTrees)
         {

@@ -17,9 +17,9 @@ internal static class JsonMutator
 
         var node = random.Pick(nodes);
         var root = node.Root;
-        var spare = random.Hits(50) && ListNodes(donor) is [_, ..] donated ? donated : nodes;
+        var spare = random.RollChance(50) && ListNodes(donor) is [_, ..] donated ? donated : nodes;
         var related = spare.FindAll(other => GetName(other) == GetName(node));
-        var other = random.Pick(related.Count > 0 && random.Hits(80) ? related : spare);
+        var other = random.Pick(related.Count > 0 && random.RollChance(80) ? related : spare);
         switch (random.Next(10), node.GetValueKind())
         {
             case (0 or 1, _) when node.Parent is JsonObject map:

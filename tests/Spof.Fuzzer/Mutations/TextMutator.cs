@@ -16,17 +16,25 @@ internal static partial class TextMutator
     public static string Mutate(string text, string donor, Random random) =>
         random.Next(14) switch
         {
-            0 => Replace(text, Find(Number(), text), random, _ => random.Pick(OddValues.Numbers)),
-            1 or 2 => Replace(text, Find(Quoted(), text), random, old => old[0] + OddValues.Distort(old[1..^1], random) + old[0]),
-            3 => Replace(text, [.. Find(Quoted(), text), .. Find(Number(), text)], random, _ => random.Pick(Literals)),
-            4 => Splice(text, donor, random, source => Find(Quoted(), source)),
-            5 or 6 => Splice(text, donor, random, source => Find(Word(), source)),
+            0 => Replace(text, Find(GetNumberRegex(), text), random, _ => random.Pick(OddValues.Numbers)),
+            1 or 2 => Replace(text, Find(GetQuotedRegex(), text), random, old =>
+                old[0] + OddValues.Distort(old[1..^1], random) + old[0]
+            ),
+            3 => Replace(text, [.. Find(GetQuotedRegex(), text), .. Find(GetNumberRegex(), text)], random, _ =>
+                random.Pick(Literals)
+            ),
+            4 => Splice(text, donor, random, source => Find(GetQuotedRegex(), source)),
+            5 or 6 => Splice(text, donor, random, source => Find(GetWordRegex(), source)),
             7 => Splice(text, donor, random, FindGroups(random.Pick(["()", "{}", "[]"]))),
             8 => Replace(text, FindGroups(random.Pick(["()", "{}", "[]"]))(text), random, old => $"{old[0]}{old[^1]}"),
-            9 => Replace(text, FindStatements(text), random, old => random.Hits(60) ? "" : old + old),
+            9 => Replace(text, FindStatements(text), random, old => random.RollChance(60) ? "" : old + old),
             10 or 11 => Replace(text, FindStatements(text), random, old => old + PickPiece(donor, FindStatements(donor), random)),
-            12 => Replace(text, Find(Argument(), text), random, old => random.Hits(40) ? "" : OddValues.Distort(old, random)),
-            _ => Replace(text, Find(Punctuation(), text), random, _ => PickPiece(donor, Find(Punctuation(), donor), random)),
+            12 => Replace(text, Find(GetArgumentRegex(), text), random, old =>
+                random.RollChance(40) ? "" : OddValues.Distort(old, random)
+            ),
+            _ => Replace(text, Find(GetPunctuationRegex(), text), random, _ =>
+                PickPiece(donor, Find(GetPunctuationRegex(), donor), random)
+            ),
         };
 
     private static string Splice(string text, string donor, Random random, Func<string, List<Range>> find) =>
@@ -112,17 +120,17 @@ internal static partial class TextMutator
     }
 
     [GeneratedRegex(@"\b[0-9]+")]
-    private static partial Regex Number();
+    private static partial Regex GetNumberRegex();
 
     [GeneratedRegex("\"[^\"\n]*\"|'[^'\n]*'")]
-    private static partial Regex Quoted();
+    private static partial Regex GetQuotedRegex();
 
     [GeneratedRegex("[A-Za-z_][A-Za-z0-9_]*")]
-    private static partial Regex Word();
+    private static partial Regex GetWordRegex();
 
     [GeneratedRegex(@",[^,()\[\]{}\n]+|[^\s;,()<>""']+")]
-    private static partial Regex Argument();
+    private static partial Regex GetArgumentRegex();
 
     [GeneratedRegex(@"[^\w ]")]
-    private static partial Regex Punctuation();
+    private static partial Regex GetPunctuationRegex();
 }

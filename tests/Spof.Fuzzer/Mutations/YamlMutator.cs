@@ -19,7 +19,7 @@ internal static class YamlMutator
         var spare = donated is not null && ListSlots(donated) is [_, ..] found ? found : ListSlots(Parse(text)!);
         var slot = random.Pick(slots);
         var related = spare.FindAll(other => other.Name == slot.Name);
-        var other = random.Pick(related.Count > 0 && random.Hits(80) ? related : spare).Value;
+        var other = random.Pick(related.Count > 0 && random.RollChance(80) ? related : spare).Value;
         switch (random.Next(10), slot.Value)
         {
             case (0, _):
@@ -28,7 +28,7 @@ internal static class YamlMutator
             case (1, _):
                 slot.Set(Parse(random.Pick(OddValues.Json))!.Documents[0].RootNode);
                 break;
-            case (2, _) when donated?.Documents.Count > 0 && random.Hits(40):
+            case (2, _) when donated?.Documents.Count > 0 && random.RollChance(40):
                 stream.Add(random.Pick([.. donated.Documents]));
                 break;
             case (3 or 4, YamlScalarNode):
@@ -102,6 +102,8 @@ internal static class YamlMutator
         return own.SelectMany(slot => ListSlots(slot.Value, slot.Name).Prepend(slot));
     }
 
-    /// <summary>A place that holds a node. Places with the same name usually hold nodes of the same meaning.</summary>
+    /// <summary>
+    /// Represents a position that holds a node. Positions with the same name usually hold nodes with the same meaning.
+    /// </summary>
     private sealed record Slot(string Name, YamlNode Value, Action<YamlNode> Set, Action Remove);
 }

@@ -4,7 +4,10 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Aspire;
 
-/// <summary>What is deployed for an app host. In the programs <c>b</c> is the builder, <c>desk</c> a project, and <c>open</c> a condition that nobody knows.</summary>
+/// <summary>
+/// Tests the deployment of an AppHost. In the test programs, <c>b</c> is the builder, <c>desk</c> is a project, and <c>open</c>
+/// is an unknown condition.
+/// </summary>
 public sealed class AppHostTests
 {
     private const string Compose = """b.AddDockerComposeEnvironment("box");""";
@@ -78,10 +81,10 @@ public sealed class AppHostTests
     [InlineData("if (open) throw new Exception(); desk.WithReplicas(2);", "2")]
     [InlineData("Scale(); void Scale() { if (open) return; desk.WithReplicas(3); }", "up to 3")]
     [InlineData("desk.WithReplicas(N()); int N() { if (open) { return 4; } return 2; }", "2 to 4")]
-    public void The_program_is_evaluated_for_publishing(string code, string instances) =>
+    public void The_AppHost_is_evaluated_in_publish_mode(string code, string instances) =>
         Assert.Equal(
             instances,
-            $"{Desk(Read(code, ("Host/appsettings.json", """{ "Scale": { "Desk": 5 } }"""), ("Host/appsettings.Production.json", """{ "scale": { "desk": 6 } }"""))).Instances}"
+            $"{GetDeskWorkload(Read(code, ("Host/appsettings.json", """{ "Scale": { "Desk": 5 } }"""), ("Host/appsettings.Production.json", """{ "scale": { "desk": 6 } }"""))).Instances}"
         );
 
     [Theory]
@@ -152,12 +155,18 @@ public sealed class AppHostTests
         ""
     )]
     [InlineData("""b.AddAzureFrontDoor("door").WithOrigin(desk);""", "", "")]
-    public void A_reference_leads_to_what_can_be_lost(string code, string others, string settings)
+    public void A_reference_resolves_to_the_resource_that_can_fail(string code, string others, string settings)
     {
         var model = Read(code);
 
-        Assert.Equal(others, string.Join(", ", Judged(model).Workloads.Skip(1).Select(w => $"{w.Name} {w.Instances}")));
-        Assert.Equal(settings, string.Join(", ", Desk(model).Containers[0].Environment.Select(s => $"{s.Key}={s.Display}")));
+        Assert.Equal(
+            others,
+            string.Join(", ", GetAnalyzedTarget(model).Workloads.Skip(1).Select(w => $"{w.Name} {w.Instances}"))
+        );
+        Assert.Equal(
+            settings,
+            string.Join(", ", GetDeskWorkload(model).Containers[0].Environment.Select(s => $"{s.Key}={s.Display}"))
+        );
     }
 
     [Theory]
@@ -214,19 +223,19 @@ public sealed class AppHostTests
         "start-order resource"
     )]
     [InlineData("""b.AddNovelEnvironment("new");""", null, "")]
-    public void A_publisher_keeps_a_part_of_the_model(string code, int? instances, string lost)
+    public void Each_publisher_preserves_only_part_of_the_model(string code, int? instances, string lost)
     {
         var model = Read(
             """desk.WithReplicas(3).WithHttpHealthCheck("/health").WaitFor(b.AddPostgres("pg").WithDataVolume());""" + code
         );
 
-        Assert.Equal(instances, Desk(model).Instances.Min);
+        Assert.Equal(instances, GetDeskWorkload(model).Instances.Min);
         Assert.Equal(
             lost,
             string.Join(
                 ' ',
-                Judged(model)
-                    .Workloads.SelectMany(w => w.Checks)
+                GetAnalyzedTarget(model)
+                    .Workloads.SelectMany(w => w.FailedChecks)
                     .Select(c => c.Concept.Split("aspire."))
                     .Where(c => c.Length == 2)
                     .Select(c => c[1])
@@ -244,7 +253,7 @@ public sealed class AppHostTests
     [InlineData("AddAzureSqlServer", "SqlDatabase", "IsZoneRedundant = true")]
     [InlineData("AddAzureStorage", "StorageAccount", "Sku = new StorageSku { Name = StorageSkuName.StandardZrs }")]
     [InlineData("AddAzureCosmosDB", "CosmosDBAccount", "Locations[0].Value.IsZoneRedundant = true")]
-    public void A_resource_of_Azure_survives_a_zone_only_where_it_is_told_to(string method, string type, string change)
+    public void An_Azure_resource_is_zone_redundant_only_if_configured(string method, string type, string change)
     {
         Assert.False(Survives(""));
         Assert.True(
@@ -254,8 +263,9 @@ public sealed class AppHostTests
         );
 
         bool Survives(string more) =>
-            Judged(Read($"""b.{method}("store"){more}.AddDatabase("loans");""")).Workloads[1] is { Instances.Min: > 1 } store
-            && store.Placement.Spread.Any(s => s.Kind == DomainKind.Zone);
+            GetAnalyzedTarget(Read($"""b.{method}("store"){more}.AddDatabase("loans");""")).Workloads[1]
+                is { Instances.Min: > 1 } store
+            && store.Placement.Spread.Any(s => s.Kind == FailureDomainKind.Zone);
     }
 
     [Theory]
@@ -268,24 +278,24 @@ public sealed class AppHostTests
     )]
     [InlineData(1, "aspire-output/docker-compose.yaml", "services: { desk: { image: '${DESK_IMAGE}' } }")]
     [InlineData(3, "aspire-manifest.json", """{ "resources": { "desk": { "type": "project.v0" } } }""")]
-    public void Published_files_are_evidence_of_the_same_target(int instances, params string[] files)
+    public void Published_files_are_evidence_for_the_same_target(int instances, params string[] files)
     {
         var model = Read("desk.WithReplicas(3);", [.. files.Chunk(2).Select(file => (file[0], file[1]))]);
 
-        Assert.Equal(instances, Desk(model).Instances.Min);
-        Assert.Equal(instances < 3, Desk(model).Checks.Any(c => c.RuleId == "SPOF6011"));
-        Assert.Equal(["Desk/Town.Desk.csproj"], Desk(model).Containers[0].Build!.ProjectFiles);
+        Assert.Equal(instances, GetDeskWorkload(model).Instances.Min);
+        Assert.Equal(instances < 3, GetDeskWorkload(model).FailedChecks.Any(c => c.RuleId == "SPOF6011"));
+        Assert.Equal(["Desk/Town.Desk.csproj"], GetDeskWorkload(model).Containers[0].Build!.ProjectFiles);
         Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
     }
 
     [Fact]
-    public void A_Compose_file_that_a_person_wrote_is_another_target() =>
+    public void A_handwritten_Compose_file_is_a_separate_target() =>
         Assert.Contains(Read("", ("compose.yaml", "services: { desk: { image: acme/desk } }")).Targets, t =>
             t.Kind == TargetKind.Compose
         );
 
     [Fact]
-    public void Two_published_deployments_of_one_resource_both_stay() =>
+    public void Two_published_deployments_of_one_resource_are_both_kept() =>
         Assert.Equal(
             2,
             Read(
@@ -297,10 +307,10 @@ public sealed class AppHostTests
         );
 
     [Fact]
-    public void An_address_in_a_published_file_stands_before_that_of_the_model() =>
+    public void An_address_in_a_published_file_overrides_the_address_in_the_model() =>
         Assert.Equal(
             ["desk", "pg"],
-            Judged(
+            GetAnalyzedTarget(
                 Read(
                     """desk.WithReference(b.AddConnectionString("db"));""",
                     (
@@ -313,7 +323,7 @@ public sealed class AppHostTests
         );
 
     [Fact]
-    public void A_manifest_alone_has_references_and_no_replicas()
+    public void An_Aspire_manifest_alone_has_references_but_no_replica_counts()
     {
         var model = Read(
             "",
@@ -329,14 +339,14 @@ public sealed class AppHostTests
             )
         );
 
-        Assert.Equal(["desk unknown", "pg 1"], Judged(model).Workloads.Select(w => $"{w.Name} {w.Instances}"));
-        Assert.Equal("pg (database loans)", Desk(model).Containers[0].Environment[0].Display);
+        Assert.Equal(["desk unknown", "pg 1"], GetAnalyzedTarget(model).Workloads.Select(w => $"{w.Name} {w.Instances}"));
+        Assert.Equal("pg (database loans)", GetDeskWorkload(model).Containers[0].Environment[0].Display);
     }
 
     [Fact]
-    public void Routes_of_YARP_are_the_ways_in()
+    public void YARP_routes_are_entry_points()
     {
-        var target = Judged(
+        var target = GetAnalyzedTarget(
             Read(
                 """b.AddYarp("door").WithExternalHttpEndpoints().WithConfiguration(y => y.AddRoute("/loans/{**rest}", y.AddCluster(desk)).WithTransformPathRemovePrefix("/loans"));"""
             )
@@ -345,7 +355,7 @@ public sealed class AppHostTests
         var route = Assert.Single(target.Routes);
         Assert.Equal(
             ("desk", "/", route.Id),
-            (route.Backends[0].Address.Host, route.SentPath, Assert.Single(target.Exposures).TargetId)
+            (route.Backends[0].Address.Host, route.RewrittenPathPrefix, Assert.Single(target.Exposures).TargetId)
         );
     }
 
@@ -358,18 +368,18 @@ public sealed class AppHostTests
     [InlineData("Again(); void Again() => Again();")]
     [InlineData("""var text = "x"; while (true) text += text;""")]
     [InlineData("b.AddRedis(")]
-    public void What_is_not_followed_is_a_gap_and_the_rest_stands(string code)
+    public void Code_that_cannot_be_evaluated_is_a_gap_and_the_rest_is_read(string code)
     {
         var model = Read(code);
 
         Assert.Contains(model.Gaps, g => g.Deploys == "Aspire");
-        Assert.Equal("desk", Desk(model).Name);
+        Assert.Equal("desk", GetDeskWorkload(model).Name);
     }
 
     [Fact]
     public void No_secret_is_shown()
     {
-        var desk = Desk(
+        var desk = GetDeskWorkload(
             Read(
                 """desk.WithEnvironment("Hook", $"https://hooks.acme.io/{b.AddParameter("key", "walnut", secret: true)}").WithEnvironment("Db", "Host=db.corp;Password=walnut").WithArgs("--token", "walnut");"""
             )
@@ -383,7 +393,7 @@ public sealed class AppHostTests
     [InlineData("", "pg 1, cache 1, api 3 after pg Healthy, web 1 after api Healthy, tool 1", VolumeKind.Claim)]
     [InlineData(Compose, "pg 1, cache 1, stock 1, api 1 after pg Started, web 1 after api Started, tool 1", VolumeKind.Host)]
     [InlineData(Cluster, "pg 1, cache 1, api 3, web 1, tool 1", VolumeKind.Ephemeral)]
-    public void The_measured_app_host_gives_what_each_publisher_wrote(string environment, string workloads, VolumeKind volume)
+    public void The_recorded_AppHost_matches_the_output_of_each_publisher(string environment, string workloads, VolumeKind volume)
     {
         var table = Path.GetFullPath(Path.Join(AppContext.BaseDirectory, "../../../../../../shared/oracles/tables/aspire.json"));
         Assert.SkipUnless(File.Exists(table), "the measured tables are absent");
@@ -403,19 +413,19 @@ public sealed class AppHostTests
             workloads,
             string.Join(
                 ", ",
-                Judged(model)
+                GetAnalyzedTarget(model)
                     .Workloads.Select(w =>
                         $"{w.Name} {w.Instances}{string.Concat(w.DependsOn.Select(d => $" after {d.TargetId[7..]} {d.Condition}"))}"
                     )
             )
         );
-        Assert.Equal(volume, Judged(model).Workloads[0].Volumes[0].Kind);
+        Assert.Equal(volume, GetAnalyzedTarget(model).Workloads[0].Volumes[0].Kind);
         Assert.Contains(model.Targets.Single(t => t.IsVariant).Workloads, w => w.Name == "devonly");
     }
 
-    private static TargetDeclaration Judged(ManifestModel model) => Assert.Single(model.Targets, t => !t.IsVariant);
+    private static TargetDeclaration GetAnalyzedTarget(ManifestModel model) => Assert.Single(model.Targets, t => !t.IsVariant);
 
-    private static WorkloadDeclaration Desk(ManifestModel model) => Judged(model).Workloads[0];
+    private static WorkloadDeclaration GetDeskWorkload(ManifestModel model) => GetAnalyzedTarget(model).Workloads[0];
 
     private static ManifestModel Read(string code, params (string Path, string Text)[] more)
     {

@@ -5,20 +5,20 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Tests.Aspire;
 
-/// <summary>App hosts against judges that CI need not have: see tests/AppModelJudge.</summary>
+/// <summary>Compares AppHosts with reference results that might not be available in CI. See tests/AppModelJudge.</summary>
 public sealed class PublicHostTests(ITestOutputHelper output)
 {
     private static readonly string Judge = Path.GetFullPath(Path.Join(AppContext.BaseDirectory, "../../../../AppModelJudge"));
 
     [Fact]
-    public void Public_app_hosts_have_what_a_reader_found_in_them()
+    public void Public_AppHosts_match_the_manually_reviewed_facts()
     {
         var clones = Environment.GetEnvironmentVariable("SPOF_REPOSITORIES");
         Assert.SkipWhen(clones is null, "SPOF_REPOSITORIES names no folder of clones");
         var (right, all) = (0, 0);
         foreach (var row in File.ReadLines(Path.Join(Judge, "public-hosts.jsonl")).Select(line => JsonNode.Parse(line)!))
         {
-            var ours = FactsOf(Path.Join(clones, Path.GetFileName($"{row["repository"]}")), $"{row["host"]}");
+            var ours = GetFacts(Path.Join(clones, Path.GetFileName($"{row["repository"]}")), $"{row["host"]}");
             var read = row["components"]!
                 .AsObject()
                 .Select(c => $"{c.Key} x{c.Value}")
@@ -35,7 +35,7 @@ public sealed class PublicHostTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task App_hosts_have_what_Aspire_builds_of_them()
+    public async Task AppHosts_match_the_model_that_Aspire_builds()
     {
         var projects = Environment.GetEnvironmentVariable("SPOF_APP_HOSTS");
         Assert.SkipWhen(projects is null, "SPOF_APP_HOSTS names no projects");
@@ -51,20 +51,20 @@ public sealed class PublicHostTests(ITestOutputHelper output)
             output.WriteLine($"{project.Name}: {built.Length} facts");
             Assert.Equal(
                 built.Order(),
-                FactsOf(project.Directory!.Parent!.FullName, $"{project.Directory.Name}/{project.Name}").Order()
+                GetFacts(project.Directory!.Parent!.FullName, $"{project.Directory.Name}/{project.Name}").Order()
             );
         }
     }
 
-    /// <summary>"name xN" for what runs or stores in publish mode, and "name > other" for what it is told of.</summary>
-    private static HashSet<string> FactsOf(string root, string host)
+    /// <summary>Returns "name xN" for each workload or store in publish mode, and "name > other" for each reference.</summary>
+    private static HashSet<string> GetFacts(string root, string host)
     {
         var options = new ManifestReaderOptions { Root = root };
-        var reading = new ManifestReading(
-            new FileSet(root, ManifestFiles.List(options, default).Paths, options.MaxFileSize),
+        var reading = new ManifestScanContext(
+            new ScannedFiles(root, ManifestFileLister.List(options, default).Paths, options.MaxFileSize),
             options.Environment
         );
-        var model = AspireFormat.NewModel(new(reading.Files.Open(host)!, reading.Files), reading, isPublished: true);
+        var model = AspireFormat.CreateModel(new(reading.Files.Open(host)!, reading.Files), reading, isPublished: true);
         model.Build();
         var parts = model.Resources.FindAll(r =>
             r is { Parent: null, IsExcluded.Data: not true, Integration.IsForDevelopment: false }
@@ -72,15 +72,17 @@ public sealed class PublicHostTests(ITestOutputHelper output)
         );
         return
         [
-            .. parts.Select(r => $"{r.Name} x{(r.IsProgram ? r.Replicas.Or(1).Text : "")}"),
+            .. parts.Select(r => $"{r.Name} x{(r.IsProgram ? r.Replicas.DefaultIfNull(1).Text : "")}"),
             .. from user in parts
-            let container = new ResourceContainer(model, user)
-            let view = container.ViewIn(new PublishedResource(model, user, null, Publisher.None).Declare("", null, null))
+            let container = new AspireContainerMapper(model, user)
+            let view = container.CreateView(
+                new PublishedResource(model, user, null, AspirePublisher.None).CreateWorkload("", null, null)
+            )
             from name in container
                 .Settings.SelectMany(s => s.Endpoints.Select(e => e.Host))
                 .Concat(
                     container
-                        .RoutesOf(view, [], reading)
+                        .ReadProxyRoutes(view, [], reading)
                         .Take(user.Routes.Count)
                         .SelectMany(p => p.Routes)
                         .SelectMany(r => r.Backends, (_, b) => b.Address.Host)

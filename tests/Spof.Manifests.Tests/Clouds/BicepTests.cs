@@ -8,7 +8,9 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Tests.Clouds;
 
-/// <summary>What we make of Bicep, and of the JSON that it compiles to, is what <c>bicep snapshot</c> predicts.</summary>
+/// <summary>
+/// Verifies that the evaluation of Bicep, and of its compiled JSON, matches the output of <c>bicep snapshot</c>.
+/// </summary>
 public sealed class BicepTests
 {
     private const string Part = """
@@ -63,7 +65,9 @@ public sealed class BicepTests
 
         """;
 
-    /// <summary>With types of its own a template compiles to the second shape of JSON, in which resources have symbolic names.</summary>
+    /// <summary>
+    /// A template with user-defined types compiles to the second JSON format, in which resources have symbolic names.
+    /// </summary>
     [Theory]
     [InlineData("var more = 1")]
     [InlineData(
@@ -80,7 +84,7 @@ public sealed class BicepTests
             var more = [given.?tier ?? 'none', named('a', twice(2)), shared.double(shared.three)]
             """
     )]
-    public void The_language_gives_the_resources_of_the_snapshot(string more)
+    public void Language_features_evaluate_to_the_resources_of_the_snapshot(string more)
     {
         using var tree = new TempTree(
             ("main.bicep", Main + more),
@@ -92,26 +96,26 @@ public sealed class BicepTests
             )
         );
 
-        Assert.InRange(AssertAsSnapshot(tree), 0, 1);
+        Assert.InRange(AssertMatchesSnapshot(tree), 0, 1);
     }
 
     [Theory]
     [InlineData("eshop-on-dapr/deploy/containerapps")]
     [InlineData("practical-clean-architecture/deployments/Azure/bicep")]
-    public void The_corpus_gives_the_resources_of_the_snapshot(string folder)
+    public void The_corpus_evaluates_to_the_resources_of_the_snapshot(string folder)
     {
-        var root = Corpus.Folder(folder);
+        var root = Corpus.GetFolder(folder);
         using var tree = new TempTree([
             .. Directory
                 .GetFiles(root, "*.bicep", SearchOption.AllDirectories)
                 .Select(file => (Path.GetRelativePath(root, file), File.ReadAllText(file))),
         ]);
 
-        AssertAsSnapshot(tree);
+        AssertMatchesSnapshot(tree);
     }
 
     [Fact]
-    public void JSON_that_is_written_by_hand_has_comments_any_case_and_nested_templates_in_the_outer_scope()
+    public void Handwritten_JSON_supports_comments_any_casing_and_nested_templates_in_the_outer_scope()
     {
         using var tree = new TempTree(
             (
@@ -134,12 +138,12 @@ public sealed class BicepTests
                 "arm:Microsoft.Web/sites/it's12",
                 "arm:Microsoft.Web/sites/it's22",
             ],
-            Evaluated.In(tree, CloudFormat.Arm).Resources.Select(r => r.Id)
+            CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Arm).Resources.Select(r => r.Id)
         );
     }
 
-    /// <returns>How many values we call unknown.</returns>
-    private static int AssertAsSnapshot(TempTree tree)
+    /// <returns>The number of values that evaluate to unknown.</returns>
+    private static int AssertMatchesSnapshot(TempTree tree)
     {
         var open = new BicepParser(File.ReadAllText(Path.Join(tree.Root, "main.bicep")), null)
             .ReadFile()
@@ -148,13 +152,19 @@ public sealed class BicepTests
             Path.Join(tree.Root, "main.bicepparam"),
             "using 'main.bicep'\n" + string.Concat(open.Select(p => $"param {p.Name} = 'given'\n"))
         );
-        var built = YamlConversion.Parse(Rendered.Run(tree.Root, "bicep", "build-params", "main.bicepparam", "--stdout"))[0];
+        var built = YamlValueConverter.Parse(RenderResult.Run(tree.Root, "bicep", "build-params", "main.bicepparam", "--stdout"))[
+            0
+        ];
         using var compiled = new TempTree(
-            ("main.json", built["templateJson"].String),
-            ("main.parameters.json", built["parametersJson"].String)
+            ("main.json", built["templateJson"].AsString),
+            ("main.parameters.json", built["parametersJson"].AsString)
         );
-        CloudDeployment[] ours = [Evaluated.In(tree, CloudFormat.Arm), Evaluated.In(compiled, CloudFormat.Arm)];
-        Rendered.Run(
+        CloudDeployment[] ours =
+        [
+            CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Arm),
+            CloudEvaluationHelpers.Evaluate(compiled, CloudFormat.Arm),
+        ];
+        RenderResult.Run(
             tree.Root,
             "bicep",
             "snapshot",
@@ -168,7 +178,7 @@ public sealed class BicepTests
             "--location",
             "westeurope"
         );
-        var real = YamlConversion
+        var real = YamlValueConverter
             .Parse(File.ReadAllText(Path.Join(tree.Root, "main.snapshot.json")))[0]["predictedResources"]
             .Items;
         foreach (var made in ours)
@@ -177,10 +187,10 @@ public sealed class BicepTests
             Assert.Equal(real.Select(r => r["type"].Text).Order(), made.Resources.Select(r => r.Type).Order());
             Assert.Empty(
                 made.Resources.SelectMany(own =>
-                    real.Where(r => r["type"].Text == own.Type && Fits(own.Id[(own.Type.Length + 5)..], r["name"], made))
+                    real.Where(r => r["type"].Text == own.Type && IsMatch(own.Id[(own.Type.Length + 5)..], r["name"], made))
                         .Select(r =>
                             new[] { "properties", "sku", "tags", "kind", "location" }
-                                .SelectMany(key => Differences(own.Properties[key], r[key], key, made))
+                                .SelectMany(key => FindDifferences(own.Properties[key], r[key], key, made))
                                 .ToList()
                         )
                         .MinBy(all => all.Count)
@@ -190,20 +200,20 @@ public sealed class BicepTests
         }
 
         return ours.Max(made =>
-            made.Resources.Sum(r => made.Shown(r.Properties["properties"]).Split(',').Count(part => part.Contains('?')))
+            made.Resources.Sum(r => made.FormatValue(r.Properties["properties"]).Split(',').Count(part => part.Contains('?')))
         );
     }
 
-    /// <summary>What the snapshot leaves as an expression is not compared.</summary>
-    private static bool Fits(string ours, Value real, CloudDeployment made) =>
+    /// <summary>Values that the snapshot leaves as expressions are not compared.</summary>
+    private static bool IsMatch(string ours, Value real, CloudDeployment made) =>
         real.Text is ['[', ..]
-        || FileSystemName.MatchesSimpleExpression(made.Evaluation.Symbols.Replace(ours, _ => "*"), real.Text);
+        || FileSystemName.MatchesSimpleExpression(made.Evaluation.Symbols.ReplacePlaceholders(ours, _ => "*"), real.Text);
 
-    private static IEnumerable<string> Differences(Value ours, Value real, string path, CloudDeployment made) =>
+    private static IEnumerable<string> FindDifferences(Value ours, Value real, string path, CloudDeployment made) =>
         ours.Map is not null && real.Map is not null
-            ? ours.Map.Keys.Union(real.Map.Keys).SelectMany(key => Differences(ours[key], real[key], $"{path}/{key}", made))
+            ? ours.Map.Keys.Union(real.Map.Keys).SelectMany(key => FindDifferences(ours[key], real[key], $"{path}/{key}", made))
         : ours.IsList && ours.Items.Count == real.Items.Count
-            ? ours.Items.SelectMany((item, i) => Differences(item, real.Items[i], $"{path}/{i}", made))
-        : ours.IsSameAs(real) || real.Text is ['[', ..] || (ours.IsOpaque && Fits(ours.String, real, made)) ? []
-        : [$"{path}: {made.Shown(ours)} instead of {made.Shown(real)}"];
+            ? ours.Items.SelectMany((item, i) => FindDifferences(item, real.Items[i], $"{path}/{i}", made))
+        : ours.HasSameData(real) || real.Text is ['[', ..] || (ours.IsOpaque && IsMatch(ours.AsString, real, made)) ? []
+        : [$"{path}: {made.FormatValue(ours)} instead of {made.FormatValue(real)}"];
 }

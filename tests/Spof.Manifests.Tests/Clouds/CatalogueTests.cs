@@ -4,7 +4,7 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Clouds;
 
-/// <summary>Resources that look more redundant than they are, each beside its twin.</summary>
+/// <summary>Tests resources that look more redundant than they are, each paired with a redundant variant.</summary>
 public sealed class CatalogueTests
 {
     private const string Aurora =
@@ -94,14 +94,14 @@ public sealed class CatalogueTests
     [InlineData(Schedule, "1", 1)]
     [InlineData(Schedule, "4", 2)]
     [InlineData(Schedule, "-1", 2)]
-    public void The_least_that_serve_count(string text, string part, int least) =>
+    public void The_instance_count_is_the_minimum_number_in_service(string text, string part, int least) =>
         Assert.Equal(least, Read("main.tf", text.Replace("X", part))["it"].Instances.Min);
 
     [Theory]
     [InlineData("capacity_provider_strategy { capacity_provider = aws_ecs_capacity_provider.own.name }", 1)]
     [InlineData("", 1)]
     [InlineData("launch_type = \"FARGATE\"", 0)]
-    public void Tasks_need_the_machines_of_their_capacity_provider(string launch, int groups) =>
+    public void Tasks_require_the_machines_of_their_capacity_provider(string launch, int groups) =>
         Assert.Equal(
             groups,
             Read(
@@ -121,13 +121,13 @@ public sealed class CatalogueTests
                   {{launch}}
                 }
                 """
-            )["desk"].RunsOn.Length
+            )["desk"].MachineGroupIds.Length
         );
 
     [Theory]
     [InlineData("a", true)]
     [InlineData("b", false)]
-    public void A_cache_lies_in_the_zones_of_its_subnet_group(string second, bool isInOneZone) =>
+    public void A_cache_is_placed_in_the_zones_of_its_subnet_group(string second, bool isInOneZone) =>
         Assert.Equal(
             isInOneZone,
             Read(
@@ -139,12 +139,12 @@ public sealed class CatalogueTests
                   Group: { Type: 'AWS::MemoryDB::SubnetGroup', Properties: { SubnetIds: [!Ref One, !Ref Two] } }
                   Cache: { Type: 'AWS::MemoryDB::Cluster', Properties: { SubnetGroupName: !Ref Group } }
                 """
-            )["Cache"].Placement.OneZone
+            )["Cache"].Placement.SingleZoneConstraint
                 is not null
         );
 
     [Fact]
-    public void A_service_connection_is_a_setting_of_its_program_alone()
+    public void A_service_connection_is_a_setting_only_of_its_own_program()
     {
         var all = Read(
             "main.bicep",
@@ -156,12 +156,12 @@ public sealed class CatalogueTests
             """
         );
 
-        Assert.Equal(["loans"], HostsOf(all["desk"]));
-        Assert.Empty(HostsOf(all["other"]));
+        Assert.Equal(["loans"], GetHosts(all["desk"]));
+        Assert.Empty(GetHosts(all["other"]));
     }
 
     [Fact]
-    public void The_command_of_a_task_and_an_encoded_script_name_stores()
+    public void Store_addresses_are_read_from_a_task_command_and_an_encoded_script()
     {
         using var tree = new TempTree(
             ("start.sh", "echo ECS_CLUSTER=all"),
@@ -183,12 +183,12 @@ public sealed class CatalogueTests
 
         var desk = tree.Read().Targets[0].Workloads.Single(w => w.Name == "desk");
 
-        Assert.Equal(["loans"], HostsOf(desk));
-        Assert.Single(desk.RunsOn);
+        Assert.Equal(["loans"], GetHosts(desk));
+        Assert.Single(desk.MachineGroupIds);
     }
 
     [Fact]
-    public void A_verified_container_app_keeps_its_sidecar() =>
+    public void A_container_app_from_a_verified_module_keeps_its_sidecar() =>
         Assert.NotNull(
             Read(
                 "main.bicep",
@@ -199,9 +199,9 @@ public sealed class CatalogueTests
     [Fact]
     public void Each_component_names_the_source_of_its_defaults() =>
         Assert.Empty(
-            ResourceCatalogue
-                .Rows.Values.Where(row =>
-                    row.Layers[..2].Any(layer => layer.Attributes.ContainsKey("kind")) && row.Fact("source") is null
+            ResourceCatalog
+                .EntriesByType.Values.Where(row =>
+                    row.Layers[..2].Any(layer => layer.Attributes.ContainsKey("kind")) && row.FindFactExpression("source") is null
                 )
                 .Select(row => row.Service)
         );
@@ -214,7 +214,7 @@ public sealed class CatalogueTests
     [InlineData("google_firestore_database", "location_id = \"europe-west1\"", "europe-west1")]
     [InlineData("google_firestore_database", "location_id = \"eur3\"", "")]
     [InlineData("azurerm_express_route_circuit", "location = \"westeurope\"", "")]
-    public void A_resource_lies_in_the_region_that_it_names_unless_that_is_none(string type, string place, string region) =>
+    public void A_resource_is_placed_in_its_declared_region_if_that_is_a_real_region(string type, string place, string region) =>
         Assert.Equal(
             region,
             string.Concat(
@@ -234,17 +234,18 @@ public sealed class CatalogueTests
     )]
     [InlineData("google_cloudfunctions_function", "max_instances = 1", false)]
     [InlineData("google_cloudfunctions_function", "max_instances = 2", true)]
-    public void Not_all_that_a_provider_runs_spans_zones(string type, string part, bool isSpread) =>
+    public void Not_every_managed_service_spans_zones(string type, string part, bool isSpread) =>
         Assert.Equal(
             isSpread,
-            Read("main.tf", $"resource \"{type}\" \"it\" {{ {part} }}")["it"].Placement.Spread.Any(s => s.Kind == DomainKind.Zone)
+            Read("main.tf", $"resource \"{type}\" \"it\" {{ {part} }}")["it"]
+                .Placement.Spread.Any(s => s.Kind == FailureDomainKind.Zone)
         );
 
     [Theory]
     [InlineData("default.replication.factor = 1", 1, 2)]
     [InlineData("min.insync.replicas=3", 3, 3)]
     [InlineData("auto.create.topics.enable=true\\n#default.replication.factor=1", 3, 2)]
-    public void The_topics_of_MSK_have_the_copies_of_its_configuration(string properties, int copies, int inSync) =>
+    public void MSK_topics_have_the_replication_factor_of_the_cluster_configuration(string properties, int copies, int inSync) =>
         Assert.Equal(
             [(copies, null), (null, inSync)],
             Read(
@@ -258,11 +259,11 @@ public sealed class CatalogueTests
                 }
                 """
             )["it"]
-                .Replication!.Destinations.Select(d => (d.Copies, d.InSync))
+                .Replication!.Destinations.Select(d => (d.ReplicationFactor, d.MinInSyncReplicas))
         );
 
     [Fact]
-    public void A_container_app_needs_the_add_on_that_it_is_bound_to()
+    public void A_container_app_requires_the_add_on_that_it_is_bound_to()
     {
         var all = Read(
             "main.bicep",
@@ -277,15 +278,15 @@ public sealed class CatalogueTests
             (ComponentKind.Database, "PostgreSQL", 1),
             (all["loans"].Kind, all["loans"].Technology, all["loans"].Instances.Max)
         );
-        Assert.Equal(["loans"], HostsOf(all["desk"]));
-        Assert.Empty(HostsOf(all["other"]));
+        Assert.Equal(["loans"], GetHosts(all["desk"]));
+        Assert.Empty(GetHosts(all["other"]));
     }
 
     [Theory]
     [InlineData(Aks, "node_taints = [\"sku=gpu:NoSchedule\"]")]
     [InlineData(Eks, "NO_SCHEDULE")]
     [InlineData(Gke, "NO_SCHEDULE")]
-    public void A_tainted_pool_is_a_component_of_its_own(string text, string part)
+    public void A_tainted_node_pool_is_a_separate_component(string text, string part)
     {
         var all = Read("main.tf", text.Replace("X", part));
 
@@ -295,10 +296,10 @@ public sealed class CatalogueTests
     }
 
     [Fact]
-    public void A_private_ingress_leads_to_its_service() =>
+    public void A_private_ingress_resolves_to_its_service() =>
         Assert.Equal(
             ["loans"],
-            HostsOf(
+            GetHosts(
                 Read(
                     "main.tf",
                     """
@@ -313,7 +314,7 @@ public sealed class CatalogueTests
             )
         );
 
-    private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) =>
+    private static IEnumerable<string> GetHosts(WorkloadDeclaration workload) =>
         workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
 
     private static Dictionary<string, WorkloadDeclaration> Read(string path, string text)

@@ -3,7 +3,7 @@ using Spof.Manifests.Tests.Scanning;
 
 namespace Spof.Manifests.Tests.Clouds;
 
-/// <summary>Templates of CloudFormation and SAM.</summary>
+/// <summary>Tests CloudFormation and SAM templates.</summary>
 public sealed class CloudFormationTests
 {
     private const string Head = """
@@ -38,14 +38,17 @@ public sealed class CloudFormationTests
     [InlineData("{ 'Fn::Length': !Ref Names }", "2")]
     [InlineData("!Ref Stored", "'?'")]
     [InlineData("!ImportValue elsewhere", "'?'")]
-    public void An_intrinsic_function_has_its_value(string written, string value) =>
-        Assert.Equal([$"X {{'V':{value}}}"], Resources($"  X:\n    Type: AWS::SNS::Topic\n    Properties:\n      V: {written}"));
+    public void Intrinsic_functions_are_evaluated(string written, string value) =>
+        Assert.Equal(
+            [$"X {{'V':{value}}}"],
+            ReadResources($"  X:\n    Type: AWS::SNS::Topic\n    Properties:\n      V: {written}")
+        );
 
     [Fact]
-    public void A_loop_makes_resources_and_a_condition_takes_one_away() =>
+    public void A_loop_creates_resources_and_a_condition_removes_one() =>
         Assert.Equal(
             ["Ta {'V':'a'}", "Tb {'V':'b'}"],
-            Resources(
+            ReadResources(
                 """
                   Fn::ForEach::All: [N, !Ref Names, { 'T${N}': { Type: 'AWS::SNS::Topic', Properties: { V: !Ref N } } }]
                   Gone: { Type: 'AWS::SNS::Topic', Condition: Never }
@@ -57,16 +60,16 @@ public sealed class CloudFormationTests
     public void Globals_are_merged_and_their_lists_come_first() =>
         Assert.Equal(
             ["F {'Environment':{'Variables':{'A':'a','B':'b'}},'Layers':['first','own']}"],
-            Resources(
+            ReadResources(
                 "  F: { Type: 'AWS::Serverless::Function', Properties: { Layers: [own], Environment: { Variables: { B: b } } } }"
             )
         );
 
     [Fact]
-    public void A_nested_stack_is_found_by_the_end_of_its_address_and_gives_its_outputs() =>
+    public void A_nested_stack_is_found_by_its_URL_suffix_and_provides_its_outputs() =>
         Assert.Equal(
             ["Inner/T {'V':'prod'}", "X {'V':'prod!'}"],
-            Resources(
+            ReadResources(
                 """
                   Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: !Sub 'https://${Open}/v1/parts/inner.yaml', Parameters: { P: !Ref Stage } } }
                   X: { Type: 'AWS::SNS::Topic', Properties: { V: !GetAtt Inner.Outputs.O } }
@@ -93,11 +96,11 @@ public sealed class CloudFormationTests
         );
     }
 
-    private static string[] Resources(string text, params (string, string)[] more)
+    private static string[] ReadResources(string text, params (string, string)[] more)
     {
         using var tree = new TempTree([("main.yaml", Head + text), .. more]);
-        var made = Evaluated.In(tree, CloudFormat.CloudFormation);
+        var made = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.CloudFormation);
         Assert.Empty(made.Evaluation.Gaps);
-        return [.. made.Resources.Select(r => $"{r.Label} {made.Shown(r.Properties)}".Replace('"', '\''))];
+        return [.. made.Resources.Select(r => $"{r.Label} {made.FormatValue(r.Properties)}".Replace('"', '\''))];
     }
 }

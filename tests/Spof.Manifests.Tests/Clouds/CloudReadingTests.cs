@@ -4,7 +4,7 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Clouds;
 
-/// <summary>Which deployment is judged, and what becomes of input that cannot be evaluated.</summary>
+/// <summary>Tests which deployment is analyzed, and how input that cannot be evaluated is handled.</summary>
 public sealed class CloudReadingTests
 {
     private const string Switched =
@@ -123,13 +123,13 @@ public sealed class CloudReadingTests
     )]
     [InlineData("template.yaml", "3", "prod.json", """["n=3"]""")]
     [InlineData("template.yaml", "3", "samconfig.yaml", "prod: { deploy: { parameters: { parameter_overrides: [n=3] } } }")]
-    public void Production_is_judged(string template, string instances, params string[] files)
+    public void The_production_deployment_is_analyzed(string template, string instances, params string[] files)
     {
         using var tree = new TempTree([(template, Templates[template]), .. files.Chunk(2).Select(f => (f[0], f[1]))]);
 
         var model = tree.Read();
 
-        Assert.Equal(instances, Judged(model));
+        Assert.Equal(instances, DescribeAnalyzedTarget(model));
         Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
     }
 
@@ -161,30 +161,38 @@ public sealed class CloudReadingTests
               desk: { Type: 'AWS::ECS::Service', Properties: { DesiredCount: !FindInMap [Size, !Ref Env, n] } }
             """
     )]
-    public void A_default_that_chooses_another_environment_gives_way_to_production(string judged, params string[] files)
+    public void Production_overrides_a_default_that_selects_another_environment(string judged, params string[] files)
     {
         using var tree = new TempTree([.. files.Chunk(2).Select(f => (f[0], f[1]))]);
 
         var model = tree.Read();
 
-        Assert.Equal(judged, $"{Judged(model)} {model.Targets[0].Variant}");
+        Assert.Equal(judged, $"{DescribeAnalyzedTarget(model)} {model.Targets[0].Variant}");
     }
 
     [Fact]
-    public void What_the_user_states_wins_and_the_evidence_names_both_lines()
+    public void A_configured_value_wins_and_the_evidence_includes_both_lines()
     {
         using var tree = new TempTree(("main.tf", Templates["main.tf"]), ("prod.tfvars", "n = 3"), ("dev.tfvars", "\n\nn = 2"));
 
-        var at = tree.Read(o => o with { Stated = new() { VariableFiles = ["dev.tfvars"] } })
+        var at = tree.Read(o => o with { ConfiguredDeployments = new() { VariableFiles = ["dev.tfvars"] } })
             .Targets.Single(t => !t.IsVariant)
             .Workloads[0]
             .InstancesAt.At;
 
-        Assert.Equal("main.tf:2 dev.tfvars:3", $"{at} {at.ValueAt}");
-        Assert.Equal(["nn"], tree.Read(o => o with { Stated = new() { Variables = ["nn=7"] } }).UnusedStatements);
-        Assert.Equal("7", Judged(tree.Read(o => o with { Stated = new() { Variables = ["n=7"] } })));
+        Assert.Equal("main.tf:2 dev.tfvars:3", $"{at} {at.ValuePosition}");
+        Assert.Equal(["nn"], tree.Read(o => o with { ConfiguredDeployments = new() { Variables = ["nn=7"] } }).UnusedArguments);
+        Assert.Equal(
+            "7",
+            DescribeAnalyzedTarget(tree.Read(o => o with { ConfiguredDeployments = new() { Variables = ["n=7"] } }))
+        );
         Assert.Contains(
-            tree.Read(o => o with { Stated = new() { Modules = [new(".", ["none.tfvars"], null, new("spof.yml", 1))] } }).Gaps,
+            tree.Read(o =>
+                o with
+                {
+                    ConfiguredDeployments = new() { Modules = [new(".", ["none.tfvars"], null, new("spof.yml", 1))] },
+                }
+            ).Gaps,
             g => g.IsError
         );
     }
@@ -217,7 +225,7 @@ public sealed class CloudReadingTests
         "contains itself"
     )]
     [InlineData("template.yaml", "Rules: { Two: { Assertions: [{ Assert: !Equals [!Ref n, 2] }] } }", 4, "violate this rule")]
-    public void What_cannot_be_evaluated_is_a_gap_at_its_line_and_the_rest_goes_on(
+    public void An_expression_that_cannot_be_evaluated_is_a_gap_at_its_line_and_evaluation_continues(
         string template,
         string more,
         int line,
@@ -228,7 +236,7 @@ public sealed class CloudReadingTests
 
         var model = tree.Read();
 
-        Assert.Equal("1", Judged(model));
+        Assert.Equal("1", DescribeAnalyzedTarget(model));
         Assert.Equal($"{template}:{line}", $"{Assert.Single(model.Gaps).At}");
         Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
     }
@@ -236,7 +244,7 @@ public sealed class CloudReadingTests
     [Theory]
     [InlineData("{}", "")]
     [InlineData("[{ type: 'a/b' }]", "Bicep: the module 'inner' is not in the scanned files.")]
-    public void A_nested_deployment_without_resources_is_no_gap(string resources, string gap)
+    public void A_nested_deployment_without_resources_is_not_a_gap(string resources, string gap)
     {
         using var tree = new TempTree(
             (
@@ -249,7 +257,7 @@ public sealed class CloudReadingTests
     }
 
     [Fact]
-    public void An_evaluation_that_uses_up_its_steps_ends_with_an_error()
+    public void An_evaluation_that_exceeds_its_step_budget_is_an_error()
     {
         using var tree = new TempTree(
             (
@@ -310,7 +318,7 @@ public sealed class CloudReadingTests
               "after": { "environment": [{ "variables": { "HOOK_URL": "https://hooks.corp/marmalade" } }] }, "after_sensitive": { "environment": [{ "variables": { "HOOK_URL": true } }] } } }] }
             """
     )]
-    public void What_is_sensitive_inside_of_a_collection_is_not_shown(string path, string text)
+    public void A_sensitive_value_in_a_collection_is_not_shown(string path, string text)
     {
         using var tree = new TempTree((path, text));
 
@@ -324,7 +332,7 @@ public sealed class CloudReadingTests
     [Theory]
     [InlineData("@secure()", "https://hooks.corp/not-shown https://desk.corp/not-shown https://other.corp/api")]
     [InlineData("", "https://hooks.corp/marmalade https://desk.corp/quince https://other.corp/api")]
-    public void Of_an_object_that_only_a_module_calls_secure_the_hosts_and_names_alone_are_shown(string decorator, string shown)
+    public void Only_hosts_and_names_are_shown_for_an_object_that_only_a_module_marks_as_secure(string decorator, string shown)
     {
         using var tree = new TempTree(
             (
@@ -357,7 +365,7 @@ public sealed class CloudReadingTests
     [InlineData("desired_count = terraform.workspace == \"eu\" ? 2 : 1", "", false)]
     [InlineData("desired_count = 2", "resource \"aws_db_instance\" \"loans\" {}", true)]
     [InlineData("desired_count = 2", "module \"loans\" { source = \"terraform-aws-modules/rds/aws\" }", false)]
-    public void A_plan_that_the_source_has_left_behind_is_an_error(string service, string more, bool isOld)
+    public void A_plan_that_no_longer_matches_its_source_is_an_error(string service, string more, bool isOld)
     {
         using var tree = new TempTree(
             ("main.tf", $"resource \"aws_ecs_service\" \"desk\" {{\n{service}\n}}\n{more}"),
@@ -372,7 +380,7 @@ public sealed class CloudReadingTests
 
         var model = tree.Read();
 
-        Assert.Equal(("2", isOld), (Judged(model), model.Gaps.Any(g => g.IsError)));
+        Assert.Equal(("2", isOld), (DescribeAnalyzedTarget(model), model.Gaps.Any(g => g.IsError)));
     }
 
     [Theory]
@@ -383,7 +391,7 @@ public sealed class CloudReadingTests
     [InlineData(true, "prod.tfvars", "n = 1", "dev.tfvars", "n = 2")]
     [InlineData(false, "prod.tfvars", "n = 2", "dev.tfvars", "n = 1", "terraform.tfvars", "n = 1")]
     [InlineData(false, "terraform.tfvars", "n = 1", "deploy.sh", "terraform apply -var=\"n=$COUNT\"")]
-    public void A_plan_that_its_variables_have_left_behind_is_an_error(bool isOld, params string[] files)
+    public void A_plan_that_no_longer_matches_its_variables_is_an_error(bool isOld, params string[] files)
     {
         const string Source = """
             variable "n" { default = 1 }
@@ -414,7 +422,7 @@ public sealed class CloudReadingTests
     [InlineData("high_availability { mode = \"ZoneRedundant\" }", "", "high_availability")]
     [InlineData("high_availability { mode = \"ZoneRedundant\" }", "dynamic \"high_availability\" { for_each = [] }", "")]
     [InlineData("\"desk\"", "\"other\"", "module.desk")]
-    public void A_plan_that_holds_what_was_deleted_is_an_error(string written, string changed, string name)
+    public void A_plan_that_contains_a_deleted_resource_is_an_error(string written, string changed, string name)
     {
         const string Root =
             "module \"desk\" {\nsource = \"./m\"\ncount = 2\ntags = {}\n}\nmodule \"loans\" {\nsource = \"terraform-aws-modules/rds/aws\"\nmulti_az = true\n}";
@@ -445,14 +453,18 @@ public sealed class CloudReadingTests
     }
 
     [Fact]
-    public void Each_public_module_is_read_with_next_to_no_input()
+    public void Each_public_module_is_read_with_minimal_input()
     {
-        var terraform = ResourceCatalogue
-            .Parse("modules.hcl")
+        var terraform = ResourceCatalog
+            .ParseEmbeddedFiles("modules.hcl")
             .Blocks.Where(m => m.Blocks.Count > 0)
             .Select(m => m.Labels[0])
             .ToList();
-        var bicep = ResourceCatalogue.TextOf("modules.avm").Split("// module ").Skip(1).Select(part => part.Split(' ', '\n')[0]);
+        var bicep = ResourceCatalog
+            .ReadEmbeddedFile("modules.avm")
+            .Split("// module ")
+            .Skip(1)
+            .Select(part => part.Split(' ', '\n')[0]);
         using var tree = new TempTree(
             ("main.tf", string.Concat(terraform.Select((name, i) => $"module \"m{i}\" {{ source = \"{name}\" }}\n"))),
             (
@@ -472,6 +484,6 @@ public sealed class CloudReadingTests
         Assert.All(model.Targets, target => Assert.InRange(target.Workloads.Length, 17, 24));
     }
 
-    private static string Judged(ManifestModel model) =>
+    private static string DescribeAnalyzedTarget(ManifestModel model) =>
         string.Join(", ", model.Targets.Where(t => !t.IsVariant).SelectMany(t => t.Workloads, (_, w) => w.Instances));
 }

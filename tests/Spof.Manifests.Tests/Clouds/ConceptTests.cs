@@ -5,7 +5,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Tests.Clouds;
 
-/// <summary>Each concept passes, fails and is unknown in each format that has it: the lines of <c>concepts.txt</c>.</summary>
+/// <summary>
+/// Verifies that each concept has a passing, a failing and an unknown case in each format that supports it. The cases are the
+/// lines of <c>concepts.txt</c>.
+/// </summary>
 public sealed class ConceptTests
 {
     private static readonly string[] Formats = ["Terraform", "Bicep, ARM", "CloudFormation", "Kubernetes", "Compose"];
@@ -15,11 +18,14 @@ public sealed class ConceptTests
         .. from line in File.ReadLines(Path.Join(AppContext.BaseDirectory, "Clouds", "concepts.txt"))
         where !line.StartsWith('#')
         from type in line.Split(" | ")[3].Split(" {")[0].Split(' ').Index()
-        select (line, type.Index, FormatOf(type.Item)),
+        select (line, type.Index, GetFormat(type.Item)),
     ];
 
-    private static readonly ILookup<(string Concept, string Format), string> Services = ResourceCatalogue
-        .Rows.SelectMany(row => row.Value.Checks, (row, check) => (Cell: (check.Concept, FormatOf(row.Key)), row.Value.Service))
+    private static readonly ILookup<(string Concept, string Format), string> Services = ResourceCatalog
+        .EntriesByType.SelectMany(
+            row => row.Value.Checks,
+            (row, check) => (Cell: (check.Concept, GetFormat(row.Key)), row.Value.Service)
+        )
         .Distinct()
         .ToLookup(c => c.Cell, c => c.Service);
 
@@ -27,7 +33,7 @@ public sealed class ConceptTests
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public void A_concept_passes_fails_and_is_unknown(string line, int variant)
+    public void Each_concept_has_a_passing_a_failing_and_an_unknown_case(string line, int variant)
     {
         var cells = line.Split(" | ");
 
@@ -41,14 +47,14 @@ public sealed class ConceptTests
                             .Select(r =>
                                 (
                                     r.Split(' ')[variant],
-                                    YamlConversion.Parse(Regex.Replace(r[r.IndexOf('{')..], @"\bX\b", value))[0]
+                                    YamlValueConverter.Parse(Regex.Replace(r[r.IndexOf('{')..], @"\bX\b", value))[0]
                                 )
                             ),
                     ])
                 );
                 var model = tree.Read();
                 Assert.Empty(model.Gaps);
-                var checks = model.Targets[0].Workloads.Single(w => w.Id.EndsWith("r0", StringComparison.Ordinal)).Checks;
+                var checks = model.Targets[0].Workloads.Single(w => w.Id.EndsWith("r0", StringComparison.Ordinal)).FailedChecks;
                 return string.Join(
                     '/',
                     cells[0]
@@ -74,13 +80,13 @@ public sealed class ConceptTests
                 .Except(All.SelectMany(c => c.Line.Split(" | ")[0].Split(' '), (c, concept) => (concept, c.Format)))
         );
         Assert.Equal(
-            ResourceCatalogue.Concepts.Keys.Where(concept => RuleOf(concept) is not null && !IsOfGraph(concept)).Order(),
+            ResourceCatalog.Concepts.Keys.Where(concept => GetRule(concept) is not null && !IsGraphConcept(concept)).Order(),
             Services.Select(cell => cell.Key.Concept).Distinct().Order()
         );
     }
 
     [Fact]
-    public void On_request_bare_workloads_fail_each_check_and_careful_ones_none()
+    public void Opt_in_checks_all_fail_for_minimal_workloads_and_all_pass_for_hardened_ones()
     {
         const string Bare =
             "{ hostname: a, restartPolicy: Never, volumes: [{ name: v, hostPath: { path: /v } }], containers: [{ name: a, image: a, ports: [{ containerPort: 1 }], PROBE }] }";
@@ -123,9 +129,9 @@ public sealed class ConceptTests
             )
         );
 
-        var failed = tree.Read(o => o with { ChecksWorkloads = true })
+        var failed = tree.Read(o => o with { AreWorkloadChecksEnabled = true })
             .Targets.SelectMany(t =>
-                t.Workloads.SelectMany(w => w.Checks, (w, check) => (w.Name, Cell: (check.Concept, $"{t.Kind}")))
+                t.Workloads.SelectMany(w => w.FailedChecks, (w, check) => (w.Name, Cell: (check.Concept, $"{t.Kind}")))
             )
             .ToList();
 
@@ -134,23 +140,24 @@ public sealed class ConceptTests
             failed.Select(f => f.Cell).Distinct().Order()
         );
         Assert.DoesNotContain(failed, f => f.Name == "careful");
-        Assert.Empty(tree.Read().Targets.SelectMany(t => t.Workloads).SelectMany(w => w.Checks));
+        Assert.Empty(tree.Read().Targets.SelectMany(t => t.Workloads).SelectMany(w => w.FailedChecks));
     }
 
     [Fact]
-    public void Each_type_is_read_without_any_property() => Assert.All(ResourceCatalogue.Rows.Keys.Except(Formats), type =>
+    public void Each_resource_type_can_be_read_without_properties() =>
+        Assert.All(ResourceCatalog.EntriesByType.Keys.Except(Formats), type =>
         {
             using var tree = new TempTree(Write([(type, new ValueMap())]));
             Assert.Empty(tree.Read().Gaps);
         });
 
-    /// <summary>SPOF_WRITE_README=1 writes the table.</summary>
+    /// <summary>Set SPOF_WRITE_README=1 to regenerate the table.</summary>
     [Fact]
-    public void The_table_of_concepts_follows_the_catalogue()
+    public void The_concept_table_matches_the_catalog()
     {
-        var path = Path.Join(Corpus.Checkout()!.FullName, "docs", "manifests.md");
-        var rows = ResourceCatalogue.Concepts.Values.Select(c =>
-            $"| `{c.Name}` | {(RuleOf(c.Name) is { } rule ? $"[{rule}](rules/{rule}.md)" : "none")} | {c.Constant("problem")} | {string.Join(" | ", Formats.Select(f => Cell(c.Name, f)))} | {c.Constant("peers")} |\n"
+        var path = Path.Join(Corpus.FindCheckout()!.FullName, "docs", "manifests.md");
+        var rows = ResourceCatalog.Concepts.Values.Select(c =>
+            $"| `{c.Name}` | {(GetRule(c.Name) is { } rule ? $"[{rule}](rules/{rule}.md)" : "none")} | {c.GetConstantText("problem")} | {string.Join(" | ", Formats.Select(f => FormatCell(c.Name, f)))} | {c.GetConstantText("peers")} |\n"
         );
         var table =
             $"| concept | rule | the resource … | {string.Join(" | ", Formats)} | other scanners |\n|---|---|---|---|---|---|---|---|---|\n{string.Concat(rows)}";
@@ -162,36 +169,36 @@ public sealed class ConceptTests
         Assert.Contains(table + "\n", File.ReadAllText(path), StringComparison.Ordinal);
     }
 
-    /// <summary>Of the classes redundancy, health and capacity.</summary>
+    /// <summary>Covers the redundancy, health and capacity categories.</summary>
     [Fact]
-    public void No_cell_is_empty_that_other_scanners_fill()
+    public void Every_table_cell_that_other_scanners_cover_is_covered()
     {
         string[] names = ["terraform", "arm", "cloudformation", "kubernetes", "compose"];
-        var rows = File.ReadLines(Path.Join(Corpus.Folder("."), "..", "design", "manifest-concepts.csv"))
+        var rows = File.ReadLines(Path.Join(Corpus.GetFolder("."), "..", "design", "manifest-concepts.csv"))
             .Select(line => Regex.Match(line, "^[RHK],([^,]+),(?:\"[^\"]*\"|[^,]*),(\\w+),"));
         var cells = rows.Where(row => names.Contains(row.Groups[2].Value))
             .Select(row => (Concept: row.Groups[1].Value, Format: Formats[Array.IndexOf(names, row.Groups[2].Value)]))
             .ToList();
 
         Assert.NotEmpty(cells);
-        Assert.DoesNotContain(cells, cell => Cell(cell.Concept, cell.Format) == "");
+        Assert.DoesNotContain(cells, cell => FormatCell(cell.Concept, cell.Format) == "");
     }
 
-    private static string? RuleOf(string concept) => ResourceCatalogue.Concepts[concept].Constant("rule");
+    private static string? GetRule(string concept) => ResourceCatalog.Concepts[concept].GetConstantText("rule");
 
-    private static bool IsOfGraph(string concept) => RuleOf(concept)?[4] == '7';
+    private static bool IsGraphConcept(string concept) => GetRule(concept)?[4] == '7';
 
-    private static string Cell(string concept, string format) =>
-        IsOfGraph(concept) ? "the graph"
-        : ResourceCatalogue.Concepts[concept].All("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
-            ? $"*live only: {only.Constant("because")}*"
+    private static string FormatCell(string concept, string format) =>
+        IsGraphConcept(concept) ? "the graph"
+        : ResourceCatalog.Concepts[concept].GetBlocks("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
+            ? $"*live only: {only.GetConstantText("because")}*"
         : string.Join(
             ", ",
             Services[(concept, format)]
                 .Concat(Formats[..3].Contains(format) && Services.Contains((concept, "Kubernetes")) ? ["*pods*"] : [])
         );
 
-    private static string FormatOf(string type) =>
+    private static string GetFormat(string type) =>
         Formats.Contains(type)
             ? type
             : Formats[
@@ -200,10 +207,10 @@ public sealed class ConceptTests
                 : 2
             ];
 
-    /// <summary>The resources r0, r1, … in the JSON of their format.</summary>
+    /// <summary>Writes the resources r0, r1, … in the JSON syntax of their format.</summary>
     private static (string Path, string Text) Write((string Type, Value Properties)[] all)
     {
-        var format = Array.IndexOf(Formats, FormatOf(all[0].Type));
+        var format = Array.IndexOf(Formats, GetFormat(all[0].Type));
         var when = all.Select(r => r.Properties["when"]).FirstOrDefault(v => !v.IsNull) ?? true;
         var resources = string.Join(
             ",\n",
@@ -242,11 +249,11 @@ public sealed class ConceptTests
             string.Concat(Enumerable.Range(0, all[i].Type.Count('/') - 1).Select(parent => $"r{parent}/")) + $"r{i}";
 
         static Value With(Value map, string key, Value? value) =>
-            value?.Data is null ? map : Expressions.Operands.Merge([map, Value.MapOf((key, value))]);
+            value?.Data is null ? map : Expressions.ValueOperations.MergeObjects([map, Value.CreateMap((key, value))]);
 
         string Json(Value value) =>
             Regex.Replace(
-                Regex.Replace(Templates.GoText.ToJson(value, margin: " "), "\"\\w+\":", key =>
+                Regex.Replace(Templates.GoFormatter.ToJson(value, linePrefix: " "), "\"\\w+\":", key =>
                     format == 0 ? System.Text.Json.JsonNamingPolicy.SnakeCaseLower.ConvertName(key.Value) : key.Value
                 ),
                 "\"@(\\w+)\"",

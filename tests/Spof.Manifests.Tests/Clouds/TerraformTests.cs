@@ -7,10 +7,13 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Tests.Clouds;
 
-/// <summary>What we make of a module is what Terraform and OpenTofu make of it.</summary>
+/// <summary>Verifies that the evaluation of a module matches Terraform and OpenTofu.</summary>
 public sealed class TerraformTests
 {
-    /// <summary>Forms of expressions by their type; a capital letter stands for one of that type: number, text, boolean, list of texts, map of numbers.</summary>
+    /// <summary>
+    /// Expression templates by type. A capital letter is a placeholder for an expression of type number, string, boolean, list of
+    /// strings or map of numbers.
+    /// </summary>
     private static readonly Dictionary<string, string[]> Forms = new()
     {
         ["N"] = Split(
@@ -48,7 +51,7 @@ public sealed class TerraformTests
         ),
     };
 
-    private static readonly List<Value> Recorded = YamlConversion
+    private static readonly List<Value> Recorded = YamlValueConverter
         .Parse(File.ReadAllText(Path.Join(AppContext.BaseDirectory, "Clouds", "recorded.json")))[0]
         .Items;
 
@@ -56,33 +59,33 @@ public sealed class TerraformTests
 
     [Theory]
     [MemberData(nameof(RecordedIds))]
-    public void A_recorded_trap_of_Terraform_or_Bicep_is_not_fallen_into(string id)
+    public void Recorded_Terraform_and_Bicep_edge_cases_are_evaluated_correctly(string id)
     {
         var row = Recorded.Find(r => r["id"].Text == id)!;
         using var tree = new TempTree([.. row["files"].Entries.Select(f => (f.Key, f.Value.Text!))]);
 
-        var made = Evaluated.In(
+        var made = CloudEvaluationHelpers.Evaluate(
             tree,
             id[0] == 't' ? CloudFormat.Terraform : CloudFormat.Arm,
-            new() { Variables = [.. row["args"].Items.Skip(1).Select(a => a.String)] }
+            new() { Variables = [.. row["args"].Items.Skip(1).Select(a => a.AsString)] }
         );
 
         Assert.Equal(
             row["truth"].Items.Select(t => t.Text),
             made.Resources.Select(r =>
                 id[0] == 't'
-                    ? r.Id[3..] + Part(" ", r.Input())
+                    ? r.Id[3..] + Part(" ", r.GetInput())
                     : $"{r.Type} {r.Id[(r.Type.Length + 5)..]}"
                         + Part(" capacity=", r.Properties["sku"]["capacity"])
                         + Part(" zones=", r.Properties["zones"]).Replace('"', '\'')
             )
         );
 
-        string Part(string name, Value? value) => value?.Data is null ? "" : name + made.Shown(value);
+        string Part(string name, Value? value) => value?.Data is null ? "" : name + made.FormatValue(value);
     }
 
     [Fact]
-    public void Generated_expressions_have_the_values_that_OpenTofu_gives_them()
+    public void Generated_expressions_evaluate_to_the_same_values_as_in_OpenTofu()
     {
         var random = new Random(18);
         string[] expressions =
@@ -96,11 +99,17 @@ public sealed class TerraformTests
             )
         );
 
-        var (real, ours) = (Planned(tree)[0]["change"]["after"]["input"].Items, Evaluated.In(tree, CloudFormat.Terraform));
+        var (real, ours) = (
+            GetPlannedResources(tree)[0]["change"]["after"]["input"].Items,
+            CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Terraform)
+        );
 
         Assert.InRange(expressions.Where((_, i) => real[i].Text != "fails").Distinct().Count(), 200, int.MaxValue);
-        Assert.All(ours.Resources[0].Input()!.List, (value, i) =>
-            Assert.True(value.IsSameAs(real[i]), $"{expressions[i]}: {ours.Shown(value)} instead of {ours.Shown(real[i])}")
+        Assert.All(ours.Resources[0].GetInput()!.AsList, (value, i) =>
+            Assert.True(
+                value.HasSameData(real[i]),
+                $"{expressions[i]}: {ours.FormatValue(value)} instead of {ours.FormatValue(real[i])}"
+            )
         );
 
         string Fill(string form, int depth) =>
@@ -110,7 +119,7 @@ public sealed class TerraformTests
     }
 
     [Fact]
-    public void Modules_types_templates_and_the_JSON_syntax_give_the_resources_that_OpenTofu_plans()
+    public void Modules_types_templates_and_JSON_syntax_produce_the_resources_that_OpenTofu_plans()
     {
         using var tree = new TempTree(
             (
@@ -166,16 +175,16 @@ public sealed class TerraformTests
             )
         );
 
-        var (real, ours) = (Planned(tree), Evaluated.In(tree, CloudFormat.Terraform));
+        var (real, ours) = (GetPlannedResources(tree), CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Terraform));
 
         Assert.Equal(
-            real.Select(r => $"tf:{r["address"].Text} {ours.Shown(r.Find("change.after.input"))}").Order(),
-            ours.Resources.Select(r => $"{r.Id} {ours.Shown(r.Input())}").Order()
+            real.Select(r => $"tf:{r["address"].Text} {ours.FormatValue(r.Find("change.after.input"))}").Order(),
+            ours.Resources.Select(r => $"{r.Id} {ours.FormatValue(r.GetInput())}").Order()
         );
     }
 
     [Fact]
-    public void A_plan_without_its_source_gives_the_resources_and_what_they_refer_to()
+    public void A_plan_without_its_source_provides_the_resources_and_their_references()
     {
         using var source = new TempTree(
             (
@@ -184,15 +193,15 @@ public sealed class TerraformTests
             ),
             ("m/main.tf", "variable \"host\" {}\nresource \"terraform_data\" \"api\" { input = \"Host=${var.host}\" }")
         );
-        using var tree = new TempTree(("plan.json", Plan(source)));
+        using var tree = new TempTree(("plan.json", CreatePlan(source)));
 
-        var made = Evaluated.In(tree, CloudFormat.Terraform);
+        var made = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Terraform);
 
         Assert.Equal(
             ["tf:terraform_data.db 2", "tf:module.m.terraform_data.api \"?\""],
-            made.Resources.Select(r => $"{r.Id} {made.Shown(r.Input())}")
+            made.Resources.Select(r => $"{r.Id} {made.FormatValue(r.GetInput())}")
         );
-        Assert.Equal(made.Resources[0].Key, made.Evaluation.Symbols.Only(made.Resources[1].Input()!)?.Resource);
+        Assert.Equal(made.Resources[0].Key, made.Evaluation.Symbols.GetSingleSymbol(made.Resources[1].GetInput()!)?.ResourceKey);
     }
 
     [Theory]
@@ -214,26 +223,27 @@ public sealed class TerraformTests
     [InlineData("terraform_data.x.id != \"\"", "true")]
     [InlineData("lower(format(\"Host=%s\", terraform_data.x.id))", "\"host=?\"")]
     [InlineData("timestamp()", "\"?\"")]
-    public void An_unknown_spreads_unless_the_other_side_decides(string expression, string value)
+    public void An_unknown_value_propagates_unless_the_other_operand_determines_the_result(string expression, string value)
     {
         using var tree = new TempTree(
             ("main.tf", $"variable \"open\" {{}}\nresource \"terraform_data\" \"x\" {{ input = {expression} }}")
         );
 
-        var made = Evaluated.In(tree, CloudFormat.Terraform);
+        var made = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Terraform);
 
-        Assert.Equal(value, made.Shown(made.Resources[0].Input()));
+        Assert.Equal(value, made.FormatValue(made.Resources[0].GetInput()));
         Assert.Empty(made.Evaluation.Gaps);
     }
 
     private static string[] Split(string forms) => forms.Split(['¦', '\n'], StringSplitOptions.TrimEntries);
 
-    private static List<Value> Planned(TempTree tree) => YamlConversion.Parse(Plan(tree))[0]["resource_changes"].Items;
+    private static List<Value> GetPlannedResources(TempTree tree) =>
+        YamlValueConverter.Parse(CreatePlan(tree))[0]["resource_changes"].Items;
 
-    private static string Plan(TempTree tree)
+    private static string CreatePlan(TempTree tree)
     {
-        Assert.NotNull(Rendered.Run(tree.Root, "tofu", "init"));
-        Assert.NotNull(Rendered.Run(tree.Root, "tofu", "plan", "-out=made"));
-        return Rendered.Run(tree.Root, "tofu", "show", "-json", "made")!;
+        Assert.NotNull(RenderResult.Run(tree.Root, "tofu", "init"));
+        Assert.NotNull(RenderResult.Run(tree.Root, "tofu", "plan", "-out=made"));
+        return RenderResult.Run(tree.Root, "tofu", "show", "-json", "made")!;
     }
 }

@@ -5,9 +5,9 @@ namespace Spof.Manifests.Tests.Compose;
 public class ComposeClusterTests
 {
     [Fact]
-    public void Members_that_name_each_other_are_one_quorum()
+    public void Members_that_reference_each_other_form_one_quorum()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               zoo1: { image: zookeeper:3.9, environment: &zoo { ZOO_SERVERS: "server.1=zoo1:2888:3888;2181 server.2=zoo2:2888:3888;2181 server.3=zoo3:2888:3888;2181" } }
@@ -17,17 +17,17 @@ public class ComposeClusterTests
             """
         );
 
-        var replication = scan.Service("zoo2").Replication!;
+        var replication = scan.GetService("zoo2").Replication!;
         Assert.Equal((ReplicationStyle.Quorum, FailoverKind.Automatic), (replication.Style, replication.Failover.Kind));
         Assert.Equal(["compose:shop/zoo1", "compose:shop/zoo2", "compose:shop/zoo3"], replication.Members);
         Assert.Equal("ZOO_SERVERS", replication.Evidence[0].Text);
-        Assert.Null(scan.Service("app").Replication);
+        Assert.Null(scan.GetService("app").Replication);
     }
 
     [Fact]
-    public void A_flag_lists_members_as_well_as_a_variable()
+    public void Members_are_read_from_a_flag_or_a_variable()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               etcd-a: { image: etcd, command: etcd --name a --initial-cluster a=http://etcd-a:2380,b=http://etcd-b:2380 }
@@ -48,7 +48,7 @@ public class ComposeClusterTests
     [InlineData("RABBITMQ_CLUSTER_NODE_NAME", "rabbit@k1", ReplicationStyle.Quorum, FailoverKind.Automatic)]
     [InlineData("REPMGR_PARTNER_NODES", "k1:5432,k2", ReplicationStyle.PrimaryReplica, FailoverKind.Automatic)]
     [InlineData("MONGODB_REPLICA_SET_NAME", "rs0", ReplicationStyle.Quorum, FailoverKind.Automatic, "acme/mongo")]
-    public void Every_known_way_of_clustering_is_read(
+    public void Every_known_clustering_configuration_is_read(
         string variable,
         string value,
         ReplicationStyle style,
@@ -56,7 +56,7 @@ public class ComposeClusterTests
         string image = "store"
     )
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             $"services:\n  k1: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n  k2: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n"
         );
 
@@ -66,9 +66,9 @@ public class ComposeClusterTests
     }
 
     [Fact]
-    public void A_single_member_is_no_cluster()
+    public void A_single_member_is_not_a_cluster()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             "services:\n  etcd: { image: etcd, environment: { ETCD_INITIAL_CLUSTER: 'etcd=http://etcd:2380' } }\n  mongo: { image: mongo, command: mongod --replSet rs0 }\n"
         );
 
@@ -76,15 +76,15 @@ public class ComposeClusterTests
     }
 
     [Fact]
-    public void Two_services_of_the_same_store_without_evidence_are_no_cluster()
+    public void Two_services_of_the_same_store_are_not_a_cluster_without_evidence()
     {
-        var scan = ComposeScan.Of("services:\n  db1: { image: postgres }\n  db2: { image: postgres }\n");
+        var scan = ComposeScan.Read("services:\n  db1: { image: postgres }\n  db2: { image: postgres }\n");
 
         Assert.All(scan.Target.Workloads, w => Assert.Null(w.Replication));
     }
 
     [Fact]
-    public void Redis_followers_fail_over_by_hand_and_with_sentinels_by_themselves()
+    public void Redis_failover_is_manual_without_sentinels_and_automatic_with_them()
     {
         const string Redis = """
             services:
@@ -93,33 +93,33 @@ public class ComposeClusterTests
               app: { image: app, environment: { REDIS_MASTER_HOST: redis } }
             """;
 
-        var manual = ComposeScan.Of(Redis);
+        var manual = ComposeScan.Read(Redis);
         Assert.Equal(
             (ReplicationStyle.PrimaryReplica, FailoverKind.Manual),
-            (manual.Service("redis").Replication!.Style, manual.Service("redis").Replication!.Failover.Kind)
+            (manual.GetService("redis").Replication!.Style, manual.GetService("redis").Replication!.Failover.Kind)
         );
-        Assert.Equal(["compose:shop/redis", "compose:shop/replica"], manual.Service("replica").Replication!.Members);
-        Assert.Null(manual.Service("app").Replication);
+        Assert.Equal(["compose:shop/redis", "compose:shop/replica"], manual.GetService("replica").Replication!.Members);
+        Assert.Null(manual.GetService("app").Replication);
 
-        var watched = ComposeScan.Of(Redis + "\n  sentinel: { image: redis:7, command: redis-sentinel /etc/sentinel.conf }\n");
-        Assert.Equal(FailoverKind.Automatic, watched.Service("redis").Replication!.Failover.Kind);
-        Assert.Equal(["compose:shop/sentinel"], watched.Service("redis").Replication!.CoordinatorHosts);
-        Assert.Null(watched.Service("sentinel").Replication);
+        var watched = ComposeScan.Read(Redis + "\n  sentinel: { image: redis:7, command: redis-sentinel /etc/sentinel.conf }\n");
+        Assert.Equal(FailoverKind.Automatic, watched.GetService("redis").Replication!.Failover.Kind);
+        Assert.Equal(["compose:shop/sentinel"], watched.GetService("redis").Replication!.CoordinatorHosts);
+        Assert.Null(watched.GetService("sentinel").Replication);
 
-        var other = ComposeScan.Of(
+        var other = ComposeScan.Read(
             Redis + "\n  sentinel: { image: redis-sentinel, environment: { REDIS_MASTER_HOST: redis.elsewhere } }\n"
         );
-        Assert.Equal(FailoverKind.Manual, other.Service("redis").Replication!.Failover.Kind);
+        Assert.Equal(FailoverKind.Manual, other.GetService("redis").Replication!.Failover.Kind);
     }
 
     [Fact]
     public void A_scaled_service_with_a_scope_is_a_cluster_of_its_own_instances()
     {
         var replication = ComposeScan
-            .Of(
+            .Read(
                 "services:\n  pg: { image: patroni, scale: 3, environment: { PATRONI_SCOPE: main, PATRONI_ETCD_HOSTS: 'etcd.local:2379' } }\n"
             )
-            .Service("pg")
+            .GetService("pg")
             .Replication!;
 
         Assert.Equal(["compose:shop/pg"], replication.Members);

@@ -5,7 +5,7 @@ public class ComposeEnvironmentTests
     [Fact]
     public void The_service_wins_over_env_files_and_a_later_file_over_an_earlier_one()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 """
@@ -22,19 +22,19 @@ public class ComposeEnvironmentTests
 
         Assert.Equal(
             [("A", "service"), ("B", "two"), ("C", "one")],
-            scan.Service("api").Containers[0].Environment.Select(e => (e.Key, e.Plain!))
+            scan.GetService("api").Containers[0].Environment.Select(e => (e.Key, e.NonSecretValue!))
         );
-        Assert.Equal([false, true, true], scan.Service("api").Containers[0].Environment.Select(e => e.IsFromList));
+        Assert.Equal([false, true, true], scan.GetService("api").Containers[0].Environment.Select(e => e.IsBulkImported));
         Assert.Equal(
             ["compose.yaml:4 env_file: two.env", "two.env:1 B"],
-            scan.Setting("api", "B").Evidence.Select(e => $"{e.At} {e.Text}")
+            scan.GetSetting("api", "B").Evidence.Select(e => $"{e.At} {e.Text}")
         );
     }
 
     [Fact]
-    public void Variables_of_the_project_replace_and_their_place_is_a_hop()
+    public void Project_variables_are_substituted_and_their_location_is_added_to_the_evidence()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 "services:\n  api:\n    image: api\n    environment:\n      - Orders__Url=http://${ORDERS_HOST}:80\n      - MODE\n      - SHELL_ONLY\n"
@@ -42,29 +42,29 @@ public class ComposeEnvironmentTests
             (".env", "ORDERS_HOST=orders\nMODE=fast\n")
         );
 
-        var url = scan.Setting("api", "Orders__Url");
+        var url = scan.GetSetting("api", "Orders__Url");
         Assert.Equal("orders", Assert.Single(url.Endpoints).Host);
         Assert.Equal(["compose.yaml:5", ".env:1"], url.Evidence.Select(e => e.At.ToString()));
-        Assert.Equal("fast", scan.Setting("api", "MODE").Plain);
-        Assert.Contains("shell", scan.Setting("api", "SHELL_ONLY").UnknownReason);
+        Assert.Equal("fast", scan.GetSetting("api", "MODE").NonSecretValue);
+        Assert.Contains("shell", scan.GetSetting("api", "SHELL_ONLY").UnknownReason);
     }
 
     [Fact]
-    public void A_variable_that_nobody_sets_makes_the_value_unknown()
+    public void An_unset_variable_makes_the_value_unknown()
     {
         var setting = ComposeScan
-            .Of("services:\n  api:\n    image: api\n    environment: { URL: 'http://${HOST_NAME}:80' }\n")
-            .Setting("api", "URL");
+            .Read("services:\n  api:\n    image: api\n    environment: { URL: 'http://${HOST_NAME}:80' }\n")
+            .GetSetting("api", "URL");
 
         Assert.Empty(setting.Endpoints);
-        Assert.Null(setting.Plain);
+        Assert.Null(setting.NonSecretValue);
         Assert.Equal("variable 'HOST_NAME' has no default and no file sets it", setting.UnknownReason);
     }
 
     [Fact]
-    public void A_connection_string_tells_its_host_although_the_password_is_not_known()
+    public void The_host_of_a_connection_string_is_read_even_if_the_password_is_unknown()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               api:
@@ -75,16 +75,16 @@ public class ComposeEnvironmentTests
             """
         );
 
-        var known = scan.Setting("api", "ConnectionStrings__Db");
+        var known = scan.GetSetting("api", "ConnectionStrings__Db");
         Assert.Equal(("db", "Orders"), (known.Endpoints[0].Host, known.Endpoints[0].Database));
         Assert.Null(known.UnknownReason);
-        Assert.Contains("DB_HOST", scan.Setting("api", "ConnectionStrings__Other").UnknownReason);
+        Assert.Contains("DB_HOST", scan.GetSetting("api", "ConnectionStrings__Other").UnknownReason);
     }
 
     [Fact]
     public void No_secret_reaches_the_model()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 """
@@ -116,7 +116,7 @@ public class ComposeEnvironmentTests
         );
 
         Assert.DoesNotContain("hunter2-", scan.Json, StringComparison.Ordinal);
-        Assert.Equal("compose.yaml:20", scan.Gap("neither a name").At.ToString());
-        Assert.Equal("db", Assert.Single(scan.Setting("db", "URL").Endpoints).Host);
+        Assert.Equal("compose.yaml:20", scan.GetGap("neither a name").At.ToString());
+        Assert.Equal("db", Assert.Single(scan.GetSetting("db", "URL").Endpoints).Host);
     }
 }

@@ -15,7 +15,7 @@ public class ComposeGroupingTests
     [InlineData("docker-compose-tests.yml", "tests", false)]
     [InlineData("docker-compose-tests.override.yml", "tests", true)]
     [InlineData("docker-compose.override.windows.yml", "override.windows", false)]
-    public void The_name_of_a_file_says_its_part(string name, string? variant, bool isOverride)
+    public void The_file_name_determines_the_role_of_a_Compose_file(string name, string? variant, bool isOverride)
     {
         var parsed = ComposeFileName.Parse(name)!.Value;
 
@@ -28,12 +28,12 @@ public class ComposeGroupingTests
     [InlineData("my-compose.yaml")]
     [InlineData("compose.yaml.bak")]
     [InlineData("compose-.yml")]
-    public void Other_names_are_no_Compose_files(string name) => Assert.Null(ComposeFileName.Parse(name));
+    public void Other_file_names_are_not_Compose_files(string name) => Assert.Null(ComposeFileName.Parse(name));
 
     [Fact]
-    public void A_complete_variant_is_a_target_of_its_own()
+    public void A_complete_variant_is_a_separate_target()
     {
-        var scan = ComposeScan.Of(("compose.yaml", Base), ("compose.ci.yaml", "services:\n  tests: { image: tests }\n"));
+        var scan = ComposeScan.Read(("compose.yaml", Base), ("compose.ci.yaml", "services:\n  tests: { image: tests }\n"));
 
         Assert.Equal(["compose:shop", "compose:shop@ci"], scan.Targets.Select(t => t.Id));
         Assert.Equal(["tests"], scan["compose:shop@ci"].Workloads.Select(w => w.Name));
@@ -41,9 +41,9 @@ public class ComposeGroupingTests
     }
 
     [Fact]
-    public void A_variant_that_needs_the_base_is_laid_over_it_and_leaves_the_override_out()
+    public void A_variant_that_needs_the_base_is_merged_with_it_without_the_override_file()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("docker-compose.yml", Base),
             ("docker-compose.override.yml", "services:\n  api: { ports: ['80:80'] }\n"),
             ("docker-compose.prod.yml", "services:\n  api: { restart: always }\n")
@@ -57,9 +57,9 @@ public class ComposeGroupingTests
     }
 
     [Fact]
-    public void A_variant_that_needs_a_service_of_the_base_is_laid_over_it()
+    public void A_variant_that_needs_a_service_of_the_base_is_merged_with_the_base()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("compose.yaml", Base),
             ("compose-load.yaml", "services:\n  load: { image: load, depends_on: [api] }\n")
         );
@@ -72,16 +72,16 @@ public class ComposeGroupingTests
     [InlineData("services:\n  x: { image: x, depends_on: [nobody] }\n", "service 'nobody' is required but not defined")]
     public void A_variant_that_is_incomplete_even_with_the_base_is_a_gap(string variant, string reason)
     {
-        var scan = ComposeScan.Of(("compose.yaml", Base), ("compose.old.yaml", variant));
+        var scan = ComposeScan.Read(("compose.yaml", Base), ("compose.old.yaml", variant));
 
         Assert.Equal("compose:shop", scan.Target.Id);
-        Assert.Equal("compose.old.yaml", scan.Gap(reason).At.Path);
+        Assert.Equal("compose.old.yaml", scan.GetGap(reason).At.Path);
     }
 
     [Fact]
-    public void A_build_with_arguments_alone_needs_the_base()
+    public void A_build_with_only_arguments_needs_the_base_file()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("compose.yaml", "services:\n  api:\n    build: .\n"),
             ("Dockerfile", "FROM x\n"),
             ("compose.windows.yaml", "services:\n  api:\n    build:\n      args: { NODE: windows }\n")
@@ -92,27 +92,27 @@ public class ComposeGroupingTests
     }
 
     [Fact]
-    public void Of_several_base_files_Compose_takes_one_and_the_other_is_a_gap()
+    public void One_of_several_base_files_is_used_and_the_other_is_a_gap()
     {
-        var scan = ComposeScan.Of(("compose.yaml", Base), ("docker-compose.yml", "services:\n  old: { image: old }\n"));
+        var scan = ComposeScan.Read(("compose.yaml", Base), ("docker-compose.yml", "services:\n  old: { image: old }\n"));
 
         Assert.Equal(["api", "db"], scan.Target.Workloads.Select(w => w.Name));
-        Assert.Equal("docker-compose.yml", scan.Gap("Compose prefers 'compose.yaml'").At.Path);
+        Assert.Equal("docker-compose.yml", scan.GetGap("Compose prefers 'compose.yaml'").At.Path);
     }
 
     [Fact]
-    public void An_override_alone_is_a_gap()
+    public void An_override_file_without_a_base_is_a_gap()
     {
-        var scan = ComposeScan.Of(("compose.override.yaml", Base), ("sub/compose.x.override.yaml", Base));
+        var scan = ComposeScan.Read(("compose.override.yaml", Base), ("sub/compose.x.override.yaml", Base));
 
         Assert.Empty(scan.Targets);
         Assert.Equal(2, scan.Model.Gaps.Length);
     }
 
     [Fact]
-    public void A_project_is_named_by_name_then_by_folder_then_by_the_system()
+    public void The_project_name_comes_from_the_name_key_then_the_folder_then_the_system()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("compose.yaml", Base),
             ("deploy/local/compose.yaml", Base),
             ("named/compose.yaml", "name: ${PROJECT:-billing}\n" + Base),
@@ -128,20 +128,20 @@ public class ComposeGroupingTests
     }
 
     [Fact]
-    public void Files_of_the_first_version_are_told() =>
-        Assert.NotNull(ComposeScan.Of("web:\n  image: web\ndb:\n  image: db\n").Gap("version 1 files"));
+    public void A_version_1_Compose_file_is_a_gap() =>
+        Assert.NotNull(ComposeScan.Read("web:\n  image: web\ndb:\n  image: db\n").GetGap("version 1 files"));
 
     [Fact]
-    public void A_development_container_is_no_deployment()
+    public void A_development_container_is_not_a_deployment()
     {
-        var scan = ComposeScan.Of((".devcontainer/docker-compose.yml", Base));
+        var scan = ComposeScan.Read((".devcontainer/docker-compose.yml", Base));
 
         Assert.Empty(scan.Targets);
-        Assert.NotNull(scan.Gap("development container"));
+        Assert.NotNull(scan.GetGap("development container"));
     }
 
     [Fact]
-    public void Includes_that_multiply_come_to_an_end()
+    public void Exponentially_growing_includes_terminate()
     {
         var files = Enumerable
             .Range(0, 25)
@@ -153,15 +153,15 @@ public class ComposeGroupingTests
             )
             .Append(("f25/compose.yaml", "services: { last: { image: x } }\n"));
 
-        Assert.Contains(ComposeScan.Of([.. files]).Model.Gaps, g =>
+        Assert.Contains(ComposeScan.Read([.. files]).Model.Gaps, g =>
             g.Reason.Contains("includes in one project", StringComparison.Ordinal)
         );
     }
 
     [Fact]
-    public void A_file_that_only_has_the_name_is_passed_over()
+    public void A_file_with_a_Compose_name_but_other_content_is_skipped()
     {
-        var scan = ComposeScan.Of(("compose.yaml", "title: how to compose music\n"), ("docker-compose.yml", "\0\u0001"));
+        var scan = ComposeScan.Read(("compose.yaml", "title: how to compose music\n"), ("docker-compose.yml", "\0\u0001"));
 
         Assert.Empty(scan.Targets);
     }
@@ -169,7 +169,7 @@ public class ComposeGroupingTests
     [Fact]
     public void The_same_tree_gives_the_same_model() =>
         Assert.Equal(
-            ComposeScan.Of(("compose.yaml", Base), ("a/compose.yaml", Base)).Json,
-            ComposeScan.Of(("a/compose.yaml", Base), ("compose.yaml", Base)).Json
+            ComposeScan.Read(("compose.yaml", Base), ("a/compose.yaml", Base)).Json,
+            ComposeScan.Read(("a/compose.yaml", Base), ("compose.yaml", Base)).Json
         );
 }

@@ -5,9 +5,9 @@ namespace Spof.Manifests.Tests.Compose;
 public class ComposeMergeTests
 {
     [Fact]
-    public void An_override_adds_replaces_and_joins_by_the_rules_of_Compose()
+    public void An_override_file_is_merged_by_the_rules_of_Compose()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 """
@@ -47,11 +47,14 @@ public class ComposeMergeTests
             )
         );
 
-        var api = scan.Service("api");
+        var api = scan.GetService("api");
         var container = api.Containers[0];
         Assert.Equal("shop/api:2", container.Image);
         Assert.Equal(["run"], container.Arguments);
-        Assert.Equal([("A", "base"), ("B", "override"), ("C", "override")], container.Environment.Select(e => (e.Key, e.Plain!)));
+        Assert.Equal(
+            [("A", "base"), ("B", "override"), ("C", "override")],
+            container.Environment.Select(e => (e.Key, e.NonSecretValue!))
+        );
         Assert.Equal(
             ["compose.yaml", "compose.override.yaml", "compose.override.yaml"],
             container.Environment.Select(e => e.Evidence[0].At.Path)
@@ -74,9 +77,9 @@ public class ComposeMergeTests
     }
 
     [Fact]
-    public void Reset_removes_and_override_replaces()
+    public void The_reset_tag_removes_a_value_and_the_override_tag_replaces_it()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 """
@@ -103,21 +106,21 @@ public class ComposeMergeTests
             )
         );
 
-        Assert.Empty(scan.Service("api").DependsOn);
-        Assert.Equal(["B"], scan.Service("api").Containers[0].Environment.Select(e => e.Key));
+        Assert.Empty(scan.GetService("api").DependsOn);
+        Assert.Equal(["B"], scan.GetService("api").Containers[0].Environment.Select(e => e.Key));
         Assert.Equal(9090, Assert.Single(scan.Target.Exposures).Port);
     }
 
     [Fact]
-    public void An_empty_value_in_the_override_leaves_the_base_as_it_is() =>
+    public void An_empty_value_in_the_override_file_leaves_the_base_unchanged() =>
         Assert.Equal(
             "api",
             ComposeScan
-                .Of(
+                .Read(
                     ("compose.yaml", "services:\n  api:\n    image: api\n"),
                     ("compose.override.yaml", "services:\n  api:\n    image:\n")
                 )
-                .Service("api")
+                .GetService("api")
                 .Containers[0]
                 .Image
         );
@@ -125,7 +128,7 @@ public class ComposeMergeTests
     [Fact]
     public void Anchors_and_merge_keys_are_applied()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             x-common: &common
               restart: always
@@ -143,15 +146,15 @@ public class ComposeMergeTests
             """
         );
 
-        Assert.All(scan.Target.Workloads, w => Assert.Equal(SelfRepair.OnExit, w.Repair));
-        Assert.Equal(["A"], scan.Service("one").Containers[0].Environment.Select(e => e.Key));
-        Assert.Equal(["A", "B"], scan.Service("two").Containers[0].Environment.Select(e => e.Key).Order());
+        Assert.All(scan.Target.Workloads, w => Assert.Equal(SelfHealingPolicy.OnExit, w.Repair));
+        Assert.Equal(["A"], scan.GetService("one").Containers[0].Environment.Select(e => e.Key));
+        Assert.Equal(["A", "B"], scan.GetService("two").Containers[0].Environment.Select(e => e.Key).Order());
     }
 
     [Fact]
-    public void A_service_extends_another_one_of_the_file_or_of_another_file()
+    public void A_service_can_extend_a_service_in_the_same_or_another_file()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 """
@@ -182,21 +185,21 @@ public class ComposeMergeTests
 
         Assert.Equal(
             [("A", "base"), ("B", "worker")],
-            scan.Service("worker").Containers[0].Environment.Select(e => (e.Key, e.Plain!))
+            scan.GetService("worker").Containers[0].Environment.Select(e => (e.Key, e.NonSecretValue!))
         );
-        var web = scan.Service("web").Containers[0];
+        var web = scan.GetService("web").Containers[0];
         Assert.Equal(
             ("common/site", "common/site/Dockerfile", "Site"),
             (web.Build!.Context, web.Build.Dockerfile, web.Build.EntryAssembly)
         );
-        Assert.Equal("yes", Assert.Single(web.Environment).Plain);
+        Assert.Equal("yes", Assert.Single(web.Environment).NonSecretValue);
         Assert.Empty(scan.Model.Gaps);
     }
 
     [Fact]
-    public void Included_files_are_part_of_the_project_and_no_project_of_their_own()
+    public void Included_files_belong_to_the_including_project()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("compose.yaml", "include:\n  - infra/compose.yaml\nservices:\n  api: { image: api, depends_on: [db] }\n"),
             ("infra/compose.yaml", "services:\n  db:\n    image: postgres:${PG_VERSION}\n    volumes: ['./conf:/etc/pg']\n"),
             ("infra/.env", "PG_VERSION=16\n"),
@@ -204,15 +207,15 @@ public class ComposeMergeTests
         );
 
         Assert.Equal("compose:shop", scan.Target.Id);
-        Assert.Equal("postgres:16", scan.Service("db").Containers[0].Image);
-        Assert.Equal(VolumeKind.Configuration, Assert.Single(scan.Service("db").Volumes).Kind);
-        Assert.Equal("compose:shop/db", Assert.Single(scan.Service("api").DependsOn).TargetId);
+        Assert.Equal("postgres:16", scan.GetService("db").Containers[0].Image);
+        Assert.Equal(VolumeKind.Configuration, Assert.Single(scan.GetService("db").Volumes).Kind);
+        Assert.Equal("compose:shop/db", Assert.Single(scan.GetService("api").DependsOn).TargetId);
     }
 
     [Fact]
     public void Cyclic_includes_and_extends_are_gaps()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 "include: [other/compose.yaml]\nservices:\n  a: { image: a, extends: b }\n  b: { image: b, extends: a }\n"
@@ -236,14 +239,14 @@ public class ComposeMergeTests
     [InlineData("services: { a: { restart: always } }", "neither image nor build")]
     [InlineData("services: { a: text, b: { image: b } }", "'a' is not a mapping")]
     [InlineData("services: { a: { build: ./app } }", "'app/Dockerfile' is not in the scanned folder")]
-    public void What_cannot_be_followed_is_a_gap(string compose, string reason) =>
-        Assert.NotNull(ComposeScan.Of(compose).Gap(reason));
+    public void A_reference_that_cannot_be_followed_is_a_gap(string compose, string reason) =>
+        Assert.NotNull(ComposeScan.Read(compose).GetGap(reason));
 
     [Fact]
-    public void Dockerfiles_that_are_not_there_are_told_once_for_each_file()
+    public void Missing_Dockerfiles_are_reported_once_per_file()
     {
         var gap = Assert.Single(
-            ComposeScan.Of("services: { a: { build: ./a }, b: { build: ./b }, c: { build: ./a } }").Model.Gaps
+            ComposeScan.Read("services: { a: { build: ./a }, b: { build: ./b }, c: { build: ./a } }").Model.Gaps
         );
 
         Assert.EndsWith(
@@ -256,7 +259,7 @@ public class ComposeMergeTests
     [Fact]
     public void An_env_file_that_is_not_required_may_be_missing() =>
         Assert.Empty(
-            ComposeScan.Of("services: { a: { image: a, env_file: [ { path: missing.env, required: false } ] } }").Model.Gaps
+            ComposeScan.Read("services: { a: { image: a, env_file: [ { path: missing.env, required: false } ] } }").Model.Gaps
         );
 
     [Fact]
@@ -264,11 +267,11 @@ public class ComposeMergeTests
     {
         const string Compose = "services:\n  api: { image: api }\n  tools: { image: tools, profiles: [debug] }\n";
 
-        var without = ComposeScan.Of(Compose);
+        var without = ComposeScan.Read(Compose);
         Assert.Equal(["api"], without.Target.Workloads.Select(w => w.Name));
-        Assert.Equal("compose.yaml:3", without.Gap("profile 'debug' is not active").At.ToString());
+        Assert.Equal("compose.yaml:3", without.GetGap("profile 'debug' is not active").At.ToString());
 
-        var active = ComposeScan.Of(("compose.yaml", Compose), (".env", "COMPOSE_PROFILES=debug\n"));
+        var active = ComposeScan.Read(("compose.yaml", Compose), (".env", "COMPOSE_PROFILES=debug\n"));
         Assert.Equal(2, active.Target.Workloads.Length);
     }
 
@@ -283,5 +286,5 @@ public class ComposeMergeTests
     [InlineData("services: { a: { image: a, extra_hosts: [ 'x', 'y:', '=z' ], links: [ ':', '' ] } }")]
     [InlineData("include: { a: b }\nservices: { a: { image: a, extends: [] } }")]
     [InlineData("networks: !reset null\nservices: !override { a: { image: a } }\nname: []")]
-    public void Odd_shapes_never_throw(string compose) => Assert.NotNull(ComposeScan.Of(compose).Json);
+    public void Malformed_input_never_throws(string compose) => Assert.NotNull(ComposeScan.Read(compose).Json);
 }

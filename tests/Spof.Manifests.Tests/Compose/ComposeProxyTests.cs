@@ -5,9 +5,9 @@ namespace Spof.Manifests.Tests.Compose;
 public class ComposeProxyTests
 {
     [Fact]
-    public void A_mounted_nginx_configuration_gives_routes_and_its_port_leads_to_them()
+    public void A_mounted_nginx_configuration_provides_the_routes_for_its_port()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 """
@@ -27,7 +27,7 @@ public class ComposeProxyTests
         var route = Assert.Single(scan.Target.Routes);
         Assert.Equal(
             ("compose:shop/gateway#/api/", "compose:shop/gateway", "nginx/sites/api.conf:3"),
-            (route.Id, route.ViaWorkloadId, route.At.At.ToString())
+            (route.Id, route.ProxyWorkloadId, route.At.At.ToString())
         );
         Assert.Equal(
             ("api", 8080, "shop"),
@@ -44,7 +44,7 @@ public class ComposeProxyTests
     [Fact]
     public void A_template_that_the_Dockerfile_copies_takes_its_hosts_from_the_image_and_the_service()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 "services:\n  web:\n    build: web\n    ports: ['8080:8080']\n    environment: { USER_HOST: user-v2 }\n"
@@ -78,9 +78,9 @@ public class ComposeProxyTests
     [InlineData("/etc/nginx/conf.d")]
     [InlineData("/etc/nginx/conf.d/")]
     [InlineData("/etc/nginx/conf.d/default.conf")]
-    public void A_file_that_is_copied_to_a_folder_of_the_image_lies_in_it(string destination)
+    public void A_file_copied_to_an_image_folder_is_found_in_that_folder(string destination)
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("compose.yaml", "services:\n  web: { build: web, ports: ['80:80'] }\n  api: { image: api }\n"),
             ("web/Dockerfile", $"FROM nginx\nCOPY edge.conf {destination}\n"),
             ("web/edge.conf", "server { listen 80; location / { proxy_pass http://api; } }")
@@ -90,9 +90,9 @@ public class ComposeProxyTests
     }
 
     [Fact]
-    public void A_configuration_inside_the_Compose_file_knows_its_line()
+    public void An_inline_configuration_keeps_its_line_in_the_Compose_file()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               lb:
@@ -121,7 +121,7 @@ public class ComposeProxyTests
     [InlineData("generated:/etc/nginx/conf.d", "'generated' is not part of the scanned folder")]
     public void The_routes_of_a_proxy_whose_mounted_configuration_is_missing_are_unknown(string volume, string reason)
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             $"services:\n  edge:\n    image: nginx:1.27\n    volumes:\n    - {volume}\n  web: {{ image: web }}\n"
         );
 
@@ -129,13 +129,13 @@ public class ComposeProxyTests
         Assert.Equal("routes of compose:shop/edge", unknown.What);
         Assert.Equal($"the configuration of the proxy is not in the scanned files ({reason})", unknown.Reason);
         Assert.Equal("compose.yaml:5", $"{unknown.At!.Path}:{unknown.At.Line}");
-        Assert.Equal(GapKind.Unread, scan.Gap("the proxy's backends are unknown").Kind);
+        Assert.Equal(GapKind.Unread, scan.GetGap("the proxy's backends are unknown").Kind);
     }
 
     [Fact]
-    public void A_configuration_that_the_Dockerfile_copies_and_that_is_missing_leaves_the_routes_unknown()
+    public void A_missing_configuration_that_the_Dockerfile_copies_makes_the_routes_unknown()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("compose.yaml", "services:\n  edge: { build: edge }\n"),
             ("edge/Dockerfile", "FROM nginx\nCOPY nginx.conf /etc/nginx/nginx.conf\nCOPY html /usr/share/nginx/html\n")
         );
@@ -144,9 +144,9 @@ public class ComposeProxyTests
     }
 
     [Fact]
-    public void Pages_certificates_and_empty_data_folders_decide_no_routes_and_another_missing_file_is_a_note()
+    public void Pages_certificates_and_empty_data_folders_do_not_affect_routes_and_other_missing_files_are_notes()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               site:
@@ -165,7 +165,7 @@ public class ComposeProxyTests
     [Fact]
     public void A_proxy_without_a_readable_configuration_is_unknown_and_plain_nginx_is_not()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             "services:\n  lb: { image: haproxy }\n  edge: { image: traefik:v3 }\n  site: { image: nginx }\n"
         );
 
@@ -174,9 +174,9 @@ public class ComposeProxyTests
     }
 
     [Fact]
-    public void A_gateway_of_YARP_is_read_from_the_settings_of_the_project_with_the_overlay_of_its_environment()
+    public void A_YARP_gateway_is_read_from_the_project_settings_and_their_environment_overlay()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 "services:\n  gw: { build: { context: ., dockerfile: Gw/Dockerfile }, ports: ['80:8080'], environment: { ASPNETCORE_ENVIRONMENT: Docker } }\n"
@@ -204,9 +204,9 @@ public class ComposeProxyTests
     }
 
     [Fact]
-    public void An_application_that_copies_its_whole_folder_is_no_proxy()
+    public void An_application_that_copies_its_whole_folder_is_not_a_proxy()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             ("compose.yaml", "services:\n  api: { build: ., ports: ['80:80'] }\n"),
             ("Dockerfile", "FROM aspnet\nCOPY . /app\nENTRYPOINT [\"dotnet\", \"Api.dll\"]\n"),
             ("nginx.conf", "server { location / { proxy_pass http://x; } }")

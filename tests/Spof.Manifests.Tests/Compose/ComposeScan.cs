@@ -4,7 +4,7 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Compose;
 
-/// <summary>Reads a folder that is written for one test, or a tree of the corpus.</summary>
+/// <summary>Reads a temporary test folder or a folder of the corpus.</summary>
 internal sealed class ComposeScan
 {
     private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -23,23 +23,23 @@ internal sealed class ComposeScan
 
     public TargetDeclaration this[string id] => Assert.Single(Targets, t => t.Id == id);
 
-    /// <summary>Everything that would be stored, as text.</summary>
+    /// <summary>The whole serialized model.</summary>
     public string Json => JsonSerializer.Serialize(Model, Readable);
 
-    public static WorkloadDeclaration Service(TargetDeclaration target, string name) =>
+    public static WorkloadDeclaration GetService(TargetDeclaration target, string name) =>
         Assert.Single(target.Workloads, w => w.Name == name);
 
-    public WorkloadDeclaration Service(string name) => Service(Target, name);
+    public WorkloadDeclaration GetService(string name) => GetService(Target, name);
 
-    public Setting Setting(string service, string key) =>
-        Assert.Single(Service(service).Containers[0].Environment, s => s.Key == key);
+    public Setting GetSetting(string service, string key) =>
+        Assert.Single(GetService(service).Containers[0].Environment, s => s.Key == key);
 
-    public Gap Gap(string part) => Assert.Single(Model.Gaps, g => g.Reason.Contains(part, StringComparison.Ordinal));
+    public Gap GetGap(string part) => Assert.Single(Model.Gaps, g => g.Reason.Contains(part, StringComparison.Ordinal));
 
-    /// <summary>One file <c>compose.yaml</c> at the root of a system called "shop".</summary>
-    public static ComposeScan Of(string compose) => Of(("compose.yaml", compose));
+    /// <summary>Reads a single <c>compose.yaml</c> file at the root of a system named "shop".</summary>
+    public static ComposeScan Read(string compose) => Read(("compose.yaml", compose));
 
-    public static ComposeScan Of(params (string Path, string Text)[] files)
+    public static ComposeScan Read(params (string Path, string Text)[] files)
     {
         var root = Directory.CreateTempSubdirectory("spof-compose-");
         try
@@ -59,15 +59,15 @@ internal sealed class ComposeScan
         }
     }
 
-    /// <summary>A tree of the corpus; the test is skipped where there is none.</summary>
-    public static ComposeScan OfCorpus(string tree)
+    /// <summary>Reads a folder of the corpus. Skips the test if the corpus is not available.</summary>
+    public static ComposeScan ReadCorpus(string tree)
     {
-        var root = Corpus(tree);
+        var root = FindCorpusFolder(tree);
         Assert.SkipUnless(root is not null, "the corpus is not there");
         return new ComposeScan(ManifestReader.Read(new ManifestReaderOptions { Root = root }));
     }
 
-    private static string? Corpus(string tree)
+    private static string? FindCorpusFolder(string tree)
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)
         {

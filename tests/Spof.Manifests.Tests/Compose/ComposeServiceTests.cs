@@ -10,11 +10,11 @@ public class ComposeServiceTests
     [InlineData("deploy: { replicas: '${N:-4}' }", 4, "replicas: 4")]
     [InlineData("deploy: { replicas: 0 }", 0, "replicas: 0")]
     [InlineData("restart: always", 1, "api:")]
-    public void The_number_of_instances_is_declared_or_one(string line, int expected, string evidence)
+    public void The_instance_count_is_the_declared_value_or_one(string line, int expected, string evidence)
     {
-        var api = Api(line);
+        var api = ReadApiService(line);
 
-        Assert.Equal(Count.Exactly(expected), api.Instances);
+        Assert.Equal(Count.FromExact(expected), api.Instances);
         Assert.Equal(evidence, api.InstancesAt.Text);
     }
 
@@ -22,10 +22,10 @@ public class ComposeServiceTests
     [InlineData("deploy: { replicas: '${N}' }", "variable 'N' has no default")]
     [InlineData("scale: many", "not an integer")]
     [InlineData("deploy: { mode: global }", "every node of the swarm")]
-    public void A_number_that_is_not_known_is_unknown_with_the_reason(string line, string reason)
+    public void An_unresolved_instance_count_is_unknown_with_a_reason(string line, string reason)
     {
-        Assert.True(Api(line).Instances.IsUnknown);
-        Assert.Contains(reason, Api(line).Instances.Reason);
+        Assert.True(ReadApiService(line).Instances.IsUnknown);
+        Assert.Contains(reason, ReadApiService(line).Instances.Reason);
     }
 
     [Theory]
@@ -37,7 +37,7 @@ public class ComposeServiceTests
         50
     )]
     [InlineData("cpus: 1.5\n    mem_limit: 1g\n    mem_reservation: 512mb", null, 1.5, 512, 1024)]
-    public void What_a_service_reserves_and_is_held_to_is_read(
+    public void Resource_reservations_and_limits_are_read(
         string line,
         double? request,
         double limit,
@@ -46,44 +46,52 @@ public class ComposeServiceTests
     )
     {
         const decimal Megabyte = 1024 * 1024;
-        var resources = Api(line).Containers[0].Resources!;
+        var resources = ReadApiService(line).Containers[0].Resources!;
 
         Assert.Equal(((decimal?)request, (decimal?)limit), (resources.CpuRequest, resources.CpuLimit));
         Assert.Equal((memoryRequest * Megabyte, memoryLimit * Megabyte), (resources.MemoryRequest, resources.MemoryLimit));
     }
 
     [Theory]
-    [InlineData("restart: always", SelfRepair.OnExit)]
-    [InlineData("restart: unless-stopped", SelfRepair.OnExit)]
-    [InlineData("restart: on-failure:3", SelfRepair.OnExit)]
-    [InlineData("restart: 'no'", SelfRepair.None)]
-    [InlineData("hostname: x", SelfRepair.None)]
-    [InlineData("deploy: { restart_policy: { condition: any } }", SelfRepair.OnExit)]
-    [InlineData("deploy: { restart_policy: { condition: none } }", SelfRepair.None)]
-    [InlineData("deploy: { placement: { constraints: [node.role == worker] } }", SelfRepair.OnExitOrUnhealthy)]
-    public void A_plain_engine_restarts_what_ended_if_told_so_and_never_what_is_unhealthy(string line, SelfRepair expected) =>
-        Assert.Equal(expected, Api(line).Repair);
+    [InlineData("restart: always", SelfHealingPolicy.OnExit)]
+    [InlineData("restart: unless-stopped", SelfHealingPolicy.OnExit)]
+    [InlineData("restart: on-failure:3", SelfHealingPolicy.OnExit)]
+    [InlineData("restart: 'no'", SelfHealingPolicy.None)]
+    [InlineData("hostname: x", SelfHealingPolicy.None)]
+    [InlineData("deploy: { restart_policy: { condition: any } }", SelfHealingPolicy.OnExit)]
+    [InlineData("deploy: { restart_policy: { condition: none } }", SelfHealingPolicy.None)]
+    [InlineData("deploy: { placement: { constraints: [node.role == worker] } }", SelfHealingPolicy.OnExitOrUnhealthy)]
+    public void A_standalone_engine_restarts_exited_containers_if_configured_but_never_unhealthy_ones(
+        string line,
+        SelfHealingPolicy expected
+    ) => Assert.Equal(expected, ReadApiService(line).Repair);
 
     [Theory]
-    [InlineData("restart: always", Relocation.None)]
-    [InlineData("deploy: { placement: { constraints: [node.role == worker] } }", Relocation.Elsewhere)]
-    [InlineData("deploy: { placement: { constraints: [node.role == worker] } }\n    volumes: [ 'data:/data' ]", Relocation.None)]
-    public void Only_a_swarm_starts_a_container_elsewhere_and_its_volume_stays_behind(string lines, Relocation expected) =>
-        Assert.Equal(expected, Api(lines).Relocation);
+    [InlineData("restart: always", RelocationPolicy.None)]
+    [InlineData("deploy: { placement: { constraints: [node.role == worker] } }", RelocationPolicy.Elsewhere)]
+    [InlineData(
+        "deploy: { placement: { constraints: [node.role == worker] } }\n    volumes: [ 'data:/data' ]",
+        RelocationPolicy.None
+    )]
+    public void Only_Swarm_reschedules_a_container_and_its_volume_does_not_move(string lines, RelocationPolicy expected) =>
+        Assert.Equal(expected, ReadApiService(lines).Relocation);
 
     [Fact]
-    public void Every_service_runs_on_the_one_host_of_the_project()
+    public void All_services_of_a_project_run_on_one_host()
     {
-        var scan = ComposeScan.Of("services:\n  a: { image: a }\n  b: { image: b, deploy: { replicas: 2 } }\n");
+        var scan = ComposeScan.Read("services:\n  a: { image: a }\n  b: { image: b, deploy: { replicas: 2 } }\n");
 
         Assert.All(scan.Target.Workloads, w => Assert.Equal(("shop", UpdateStyle.AllAtOnce), (w.Placement.Host, w.Update)));
-        Assert.Equal(("domain:host/shop", DomainKind.Host), (Assert.Single(scan.Target.Domains).Id, scan.Target.Domains[0].Kind));
+        Assert.Equal(
+            ("domain:host/shop", FailureDomainKind.Host),
+            (Assert.Single(scan.Target.Domains).Id, scan.Target.Domains[0].Kind)
+        );
     }
 
     [Fact]
-    public void What_a_swarm_places_has_no_known_host()
+    public void A_Swarm_service_has_no_known_host()
     {
-        var api = Api("deploy: { replicas: 2, placement: { max_replicas_per_node: 1 } }");
+        var api = ReadApiService("deploy: { replicas: 2, placement: { max_replicas_per_node: 1 } }");
 
         Assert.Null(api.Placement.Host);
         Assert.Equal(UpdateStyle.Rolling, api.Update);
@@ -93,7 +101,7 @@ public class ComposeServiceTests
     [Fact]
     public void A_service_that_others_wait_to_complete_is_a_job()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               api:
@@ -107,11 +115,11 @@ public class ComposeServiceTests
             """
         );
 
-        Assert.Equal(WorkloadRole.Job, scan.Service("migrate").Role);
-        Assert.Equal(WorkloadRole.Service, scan.Service("db").Role);
+        Assert.Equal(WorkloadRole.Job, scan.GetService("migrate").Role);
+        Assert.Equal(WorkloadRole.Service, scan.GetService("db").Role);
         Assert.Equal(
             [("compose:shop/migrate", StartCondition.Completed), ("compose:shop/db", StartCondition.Healthy)],
-            scan.Service("api").DependsOn.Select(d => (d.TargetId, d.Condition))
+            scan.GetService("api").DependsOn.Select(d => (d.TargetId, d.Condition))
         );
         Assert.Empty(scan.Model.Gaps);
     }
@@ -123,15 +131,15 @@ public class ComposeServiceTests
     [InlineData("[::]:8080:80", 8080, 80)]
     [InlineData("192.168.0.5:8080:80", 8080, 80)]
     [InlineData("${PORT:-8080}:80", 8080, 80)]
-    public void A_port_published_on_an_outside_address_is_exposed(string port, int hostPort, int containerPort)
+    public void A_port_published_on_an_external_address_is_exposed(string port, int hostPort, int containerPort)
     {
-        var scan = ComposeScan.Of($"services:\n  api:\n    image: api\n    ports: ['{port}']\n");
+        var scan = ComposeScan.Read($"services:\n  api:\n    image: api\n    ports: ['{port}']\n");
 
         Assert.Equal(
             (hostPort, "compose:shop/api", $"compose:shop/api#:{hostPort}"),
             Assert.Single(scan.Target.Exposures) is var e ? (e.Port!.Value, e.TargetId, e.Id) : default
         );
-        Assert.Contains(containerPort, scan.Service("api").Containers[0].Ports);
+        Assert.Contains(containerPort, scan.GetService("api").Containers[0].Ports);
     }
 
     [Theory]
@@ -141,16 +149,16 @@ public class ComposeServiceTests
     [InlineData("localhost:8080:80")]
     public void A_port_published_on_loopback_is_not_exposed(string port)
     {
-        var scan = ComposeScan.Of($"services:\n  api:\n    image: api\n    ports: ['{port}']\n    expose: [9000]\n");
+        var scan = ComposeScan.Read($"services:\n  api:\n    image: api\n    ports: ['{port}']\n    expose: [9000]\n");
 
         Assert.Empty(scan.Target.Exposures);
-        Assert.Equal([80, 9000], scan.Service("api").Containers[0].Ports);
+        Assert.Equal([80, 9000], scan.GetService("api").Containers[0].Ports);
     }
 
     [Fact]
-    public void The_long_form_and_a_random_port_are_exposed_too()
+    public void Long_syntax_ports_and_random_ports_are_exposed()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               api:
@@ -172,16 +180,16 @@ public class ComposeServiceTests
     [Fact]
     public void A_variable_for_the_address_leaves_the_exposure_unknown()
     {
-        var scan = ComposeScan.Of("services:\n  api:\n    image: api\n    ports: ['${BIND}:8080:80', '${PORT}:81']\n");
+        var scan = ComposeScan.Read("services:\n  api:\n    image: api\n    ports: ['${BIND}:8080:80', '${PORT}:81']\n");
 
         Assert.Equal("compose:shop/api#random:81", Assert.Single(scan.Target.Exposures).Id);
         Assert.Contains("host address", Assert.Single(scan.Target.Unknowns).Reason);
     }
 
     [Fact]
-    public void A_service_answers_to_all_its_names()
+    public void A_service_is_reachable_by_all_its_names()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               db:
@@ -204,15 +212,15 @@ public class ComposeServiceTests
             ["compose:shop/one", "compose:shop/two"],
             Assert.Single(scan.Target.Names, n => n.Name == "pool").WorkloadIds
         );
-        Assert.Equal("10.1.2.3", Assert.Single(scan.Target.Names, n => n.Name == "erp.local").External!.Host);
+        Assert.Equal("10.1.2.3", Assert.Single(scan.Target.Names, n => n.Name == "erp.local").ExternalAddress!.Host);
         Assert.DoesNotContain(scan.Target.Names, n => n.Name == "me");
-        Assert.Equal("compose:shop/db", Assert.Single(scan.Service("api").DependsOn).TargetId);
+        Assert.Equal("compose:shop/db", Assert.Single(scan.GetService("api").DependsOn).TargetId);
     }
 
     [Fact]
-    public void A_container_in_the_network_of_another_one_has_no_name_and_needs_it()
+    public void A_container_that_shares_the_network_of_another_has_no_host_name_and_requires_it()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             """
             services:
               api: { image: api }
@@ -222,14 +230,14 @@ public class ComposeServiceTests
         );
 
         Assert.Equal(["api"], scan.Target.Names.Select(n => n.Name));
-        Assert.Equal("compose:shop/api", Assert.Single(scan.Service("api-dapr").DependsOn).TargetId);
-        Assert.Contains(scan.Service("agent").Unknowns, u => u.What == "published ports");
+        Assert.Equal("compose:shop/api", Assert.Single(scan.GetService("api-dapr").DependsOn).TargetId);
+        Assert.Contains(scan.GetService("agent").Unknowns, u => u.What == "published ports");
     }
 
     [Fact]
-    public void Volumes_are_told_apart_by_where_they_live()
+    public void Volumes_are_classified_by_storage_location()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "compose.yaml",
                 """
@@ -278,14 +286,14 @@ public class ComposeServiceTests
                 ("settings", VolumeKind.Configuration),
                 ("password", VolumeKind.Configuration),
             ],
-            scan.Service("db").Volumes.Select(v => (v.Name, v.Kind))
+            scan.GetService("db").Volumes.Select(v => (v.Name, v.Kind))
         );
     }
 
     [Fact]
-    public void A_build_is_joined_with_its_Dockerfile()
+    public void A_build_is_linked_to_its_Dockerfile()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             (
                 "deploy/compose.yaml",
                 """
@@ -321,19 +329,19 @@ public class ComposeServiceTests
             )
         );
 
-        var api = scan.Service("api").Containers[0];
+        var api = scan.GetService("api").Containers[0];
         Assert.Equal(("", "src/Api/Dockerfile", "Api"), (api.Build!.Context, api.Build.Dockerfile, api.Build.EntryAssembly));
         Assert.Equal(["src/Api/Api.csproj"], api.Build.ProjectFiles);
         Assert.Equal("src/Api/Dockerfile:9", api.Build.EntryAt!.At.ToString());
         Assert.Equal("deploy/compose.yaml:3", api.Build.At.At.ToString());
         Assert.Equal([8080], api.Ports);
-        Assert.Equal("Production", Assert.Single(api.Environment).Plain);
+        Assert.Equal("Production", Assert.Single(api.Environment).NonSecretValue);
 
-        var worker = scan.Service("worker").Containers[0];
+        var worker = scan.GetService("worker").Containers[0];
         Assert.Equal("Worker", worker.Build!.EntryAssembly);
         Assert.Equal(["dotnet", "Worker.dll", "--once"], worker.Arguments);
-        Assert.Null(scan.Service("debug").Containers[0].Build!.EntryAssembly);
-        var inline = scan.Service("inline").Containers[0].Build!;
+        Assert.Null(scan.GetService("debug").Containers[0].Build!.EntryAssembly);
+        var inline = scan.GetService("inline").Containers[0].Build!;
         Assert.Equal(("deploy/compose.yaml", "Inline", 14), (inline.Dockerfile, inline.EntryAssembly, inline.EntryAt!.At.Line));
         Assert.Empty(scan.Model.Gaps);
     }
@@ -342,37 +350,37 @@ public class ComposeServiceTests
     [InlineData("https://github.com/shop/api.git#main", "not part of this repository")]
     [InlineData("../../elsewhere", "outside the scanned folder")]
     [InlineData("${WHERE}", "variable 'WHERE'")]
-    public void A_build_from_elsewhere_is_unknown(string context, string reason)
+    public void A_build_with_an_external_context_is_unknown(string context, string reason)
     {
-        var api = ComposeScan.Of($"services:\n  api:\n    build: {context}\n").Service("api");
+        var api = ComposeScan.Read($"services:\n  api:\n    build: {context}\n").GetService("api");
 
         Assert.Null(api.Containers[0].Build);
         Assert.Contains(reason, Assert.Single(api.Unknowns).Reason);
     }
 
     [Fact]
-    public void Only_an_image_whose_name_is_hidden_is_unknown()
+    public void An_image_is_unknown_only_if_its_name_is_unresolved()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             "services:\n  a: { image: '${REPO}/web:${TAG}' }\n  b: { image: '${IMAGE}' }\n  c: { image: '${IMAGE}', build: . }\n"
         );
 
-        Assert.Equal("${REPO}/web:${TAG}", scan.Service("a").Containers[0].Image);
-        Assert.Empty(scan.Service("a").Unknowns);
-        Assert.Equal("image", Assert.Single(scan.Service("b").Unknowns).What);
-        Assert.Empty(scan.Service("c").Unknowns);
+        Assert.Equal("${REPO}/web:${TAG}", scan.GetService("a").Containers[0].Image);
+        Assert.Empty(scan.GetService("a").Unknowns);
+        Assert.Equal("image", Assert.Single(scan.GetService("b").Unknowns).What);
+        Assert.Empty(scan.GetService("c").Unknowns);
     }
 
-    private static WorkloadDeclaration Api(string line) =>
-        ComposeScan.Of($"services:\n  api:\n    image: api\n    {line}\n").Service("api");
+    private static WorkloadDeclaration ReadApiService(string line) =>
+        ComposeScan.Read($"services:\n  api:\n    image: api\n    {line}\n").GetService("api");
 
     [Fact]
     public void Configuration_in_the_command_is_a_setting()
     {
-        var scan = ComposeScan.Of(
+        var scan = ComposeScan.Read(
             "services:\n  orders:\n    image: orders\n    command: --Services:Inventory=http://inventory --Other:Host=${NOT_SET}x\n"
         );
 
-        Assert.Equal("inventory", Assert.Single(scan.Setting("orders", "Services:Inventory").Endpoints).Host);
+        Assert.Equal("inventory", Assert.Single(scan.GetSetting("orders", "Services:Inventory").Endpoints).Host);
     }
 }

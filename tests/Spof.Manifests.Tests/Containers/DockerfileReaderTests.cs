@@ -33,14 +33,17 @@ public class DockerfileReaderTests
         """;
 
     [Fact]
-    public void The_template_of_Visual_Studio_names_assembly_and_project()
+    public void The_assembly_and_project_are_read_from_the_Visual_Studio_template()
     {
         var (dockerfile, entry) = Read(VisualStudio, "src");
 
         Assert.Equal("Catalog.API", entry.EntryAssembly);
         Assert.Equal(["src/Services/Catalog/Catalog.API/Catalog.API.csproj"], entry.ProjectFiles);
         Assert.Equal("Dockerfile:23", entry.At!.ToString());
-        Assert.Equal([8080, 8081], dockerfile.Lineage(dockerfile.Target(null)!).SelectMany(s => s.Ports));
+        Assert.Equal(
+            [8080, 8081],
+            dockerfile.GetStageAndAncestors(dockerfile.FindTargetStage(null)!).SelectMany(s => s.ExposedPorts)
+        );
         Assert.Empty(dockerfile.Gaps);
     }
 
@@ -67,7 +70,8 @@ public class DockerfileReaderTests
     [InlineData("FROM node:20\nCMD [\"node\", \"server.js\"]")]
     [InlineData("FROM mcr.microsoft.com/dotnet/aspnet:8.0\nENTRYPOINT [\"echo\"]\nCMD echo x; ls Other.dll")]
     [InlineData("FROM mcr.microsoft.com/dotnet/aspnet:8.0")]
-    public void What_starts_no_known_assembly_gives_none(string text) => Assert.Null(Read(text).Entry.EntryAssembly);
+    public void A_command_that_starts_no_known_assembly_has_no_entry_assembly(string text) =>
+        Assert.Null(Read(text).Entry.EntryAssembly);
 
     [Fact]
     public void A_new_entry_point_drops_the_command_of_the_base_stage()
@@ -92,7 +96,7 @@ public class DockerfileReaderTests
         );
 
     [Fact]
-    public void The_stage_that_the_build_asks_for_decides()
+    public void The_build_target_selects_the_stage()
     {
         const string Text = """
             FROM aspnet AS api
@@ -103,7 +107,7 @@ public class DockerfileReaderTests
 
         Assert.Equal("Api", Read(Text, target: "api").Entry.EntryAssembly);
         Assert.Equal("Worker", Read(Text).Entry.EntryAssembly);
-        Assert.Null(DockerfileReader.Read("Dockerfile", Text).Target("nobody"));
+        Assert.Null(DockerfileReader.Read("Dockerfile", Text).FindTargetStage("nobody"));
     }
 
     [Fact]
@@ -127,7 +131,7 @@ public class DockerfileReaderTests
     }
 
     [Fact]
-    public void A_project_is_found_by_the_folder_that_publish_runs_in() =>
+    public void A_project_is_found_by_the_working_directory_of_dotnet_publish() =>
         Assert.Equal(
             ["svc/Api/Api.csproj"],
             Read(
@@ -143,7 +147,7 @@ public class DockerfileReaderTests
         );
 
     [Fact]
-    public void Build_arguments_win_over_their_defaults_and_an_unknown_one_hides_the_project()
+    public void Build_arguments_override_their_defaults_and_an_unknown_argument_makes_the_project_unknown()
     {
         const string Text = """
             FROM sdk
@@ -154,7 +158,7 @@ public class DockerfileReaderTests
             ARG OTHER
             ENTRYPOINT dotnet ${OTHER}.dll
             """;
-        var given = new Dictionary<string, Variable>
+        var given = new Dictionary<string, EnvVariable>
         {
             ["PROJECT"] = new(
                 "PROJECT",
@@ -216,7 +220,7 @@ public class DockerfileReaderTests
     }
 
     [Fact]
-    public void Environment_variables_of_the_image_are_kept_with_their_place()
+    public void Environment_variables_of_the_image_keep_their_location()
     {
         var stage = Read(
             "FROM nginx\nENV CATALOGUE_HOST=catalogue USER_HOST=\"user\"\nENV OLD form with blanks"
@@ -243,7 +247,7 @@ public class DockerfileReaderTests
         );
 
     [Fact]
-    public void A_shift_in_a_shell_command_is_no_here_document() =>
+    public void A_shift_operator_in_a_shell_command_is_not_a_here_document() =>
         Assert.Empty(Read("FROM x\nRUN echo $((1<<2)) <<< word\nCMD true").Dockerfile.Gaps);
 
     [Theory]
@@ -255,17 +259,17 @@ public class DockerfileReaderTests
     [InlineData("a", "/etc/passwd", null)]
     [InlineData("a", "~/x", null)]
     [InlineData("a", @"C:\x", null)]
-    public void A_path_never_leads_out_of_the_root(string folder, string path, string? expected) =>
-        Assert.Equal(expected, RootedPath.Resolve(folder, path));
+    public void A_path_never_escapes_the_root(string folder, string path, string? expected) =>
+        Assert.Equal(expected, RepositoryPath.Resolve(folder, path));
 
-    private static (Dockerfile Dockerfile, ImageEntry Entry) Read(
+    private static (Dockerfile Dockerfile, ImageEntryPoint Entry) Read(
         string text,
         string context = "",
         string? target = null,
-        Dictionary<string, Variable>? arguments = null
+        Dictionary<string, EnvVariable>? arguments = null
     )
     {
         var dockerfile = DockerfileReader.Read("Dockerfile", text, arguments);
-        return (dockerfile, ImageEntry.EntryOfStage(dockerfile, dockerfile.Target(target)!, context));
+        return (dockerfile, ImageEntryPoint.FromStage(dockerfile, dockerfile.FindTargetStage(target)!, context));
     }
 }

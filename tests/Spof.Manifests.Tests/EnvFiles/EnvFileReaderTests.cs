@@ -37,7 +37,7 @@ public class EnvFileReaderTests
     }
 
     [Fact]
-    public void A_variable_knows_its_line_and_shows_no_value()
+    public void A_variable_keeps_its_line_and_does_not_show_its_value()
     {
         var variable = Assert.Single(EnvFileReader.Read("app/.env", "\n\n  KEY=hunter2\n").Variables);
 
@@ -47,7 +47,7 @@ public class EnvFileReaderTests
     }
 
     [Fact]
-    public void Lines_after_a_value_over_several_lines_keep_their_numbers()
+    public void Lines_after_a_multiline_value_keep_their_numbers()
     {
         var file = EnvFileReader.Read(".env", "A=\"one\ntwo\nthree\"\nB=x\n");
 
@@ -55,11 +55,11 @@ public class EnvFileReaderTests
     }
 
     [Fact]
-    public void A_bare_name_comes_from_the_shell_and_is_unknown() =>
+    public void A_name_without_a_value_comes_from_the_shell_and_is_unknown() =>
         Assert.Contains("shell", Assert.Single(EnvFileReader.Read(".env", "TOKEN\n").Variables).UnknownReason);
 
     [Fact]
-    public void A_line_that_is_no_assignment_is_a_gap_and_the_others_are_read()
+    public void A_line_that_is_not_an_assignment_is_a_gap_and_other_lines_are_read()
     {
         var file = EnvFileReader.Read(".env", "this is no assignment\nA=1\n=2\nB='open\n");
 

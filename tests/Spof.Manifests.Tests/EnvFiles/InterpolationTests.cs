@@ -44,7 +44,7 @@ public class InterpolationTests
     [InlineData("${NOBODY:?set it}", "${NOBODY}")]
     [InlineData("${NOBODY:+other}", "${NOBODY}")]
     [InlineData("${NOBODY:-${NOBODY2}}", "${NOBODY2}")]
-    public void A_variable_that_nobody_sets_is_unknown_and_never_empty(string text, string kept)
+    public void An_unset_variable_is_unknown_and_not_empty(string text, string kept)
     {
         var result = Expand(text);
 
@@ -57,19 +57,19 @@ public class InterpolationTests
     [InlineData("${}")]
     [InlineData("${HOST")]
     [InlineData("${HOST!x}")]
-    public void A_reference_that_is_not_well_formed_is_unknown(string text) =>
+    public void A_malformed_reference_is_unknown(string text) =>
         Assert.Equal("a variable reference is not well formed", Expand(text).UnknownReason);
 
     [Fact]
-    public void The_places_of_the_variables_are_kept_once_each() =>
-        Assert.Equal(["HOST", "PORT"], Expand("${HOST}${HOST}${PORT}").Hops.Select(h => h.Text));
+    public void The_location_of_each_variable_is_recorded_once() =>
+        Assert.Equal(["HOST", "PORT"], Expand("${HOST}${HOST}${PORT}").VariableDefinitions.Select(h => h.Text));
 
     [Fact]
-    public void In_a_Dockerfile_a_backslash_keeps_the_dollar_sign() =>
-        Assert.Equal("$HOST is db", Interpolation.Expand(@"\$HOST is $HOST", Lookup, DollarEscape.Backslash).Text);
+    public void A_backslash_escapes_the_dollar_sign_in_a_Dockerfile() =>
+        Assert.Equal("$HOST is db", VariableInterpolator.Expand(@"\$HOST is $HOST", FindVariable, DollarEscape.Backslash).Text);
 
     [Fact]
-    public void Deep_nesting_ends_as_unknown()
+    public void A_deeply_nested_reference_is_unknown()
     {
         var text = string.Concat(Enumerable.Repeat("${A:-", 20_000)) + "x" + new string('}', 20_000);
 
@@ -77,7 +77,7 @@ public class InterpolationTests
     }
 
     [Fact]
-    public void A_value_that_grows_without_bound_ends_as_unknown()
+    public void A_value_that_grows_without_bound_is_unknown()
     {
         var lines = Enumerable.Range(1, 60).Select(i => $"V{i}=${{V{i - 1}}}${{V{i - 1}}}").Prepend("V0=0123456789");
         var file = EnvFileReader.Read(".env", string.Join('\n', lines));
@@ -86,10 +86,10 @@ public class InterpolationTests
         Assert.True(file.Variables[^1].Text.Length <= 64 * 1024);
     }
 
-    private static InterpolatedText Expand(string text) => Interpolation.Expand(text, Lookup);
+    private static InterpolatedText Expand(string text) => VariableInterpolator.Expand(text, FindVariable);
 
-    private static Variable? Lookup(string name) =>
+    private static EnvVariable? FindVariable(string name) =>
         Set.TryGetValue(name, out var value)
-            ? new Variable(name, value, null, new Evidence(EvidenceLayer.Manifest, new SourcePosition(".env", 1), name))
+            ? new EnvVariable(name, value, null, new Evidence(EvidenceLayer.Manifest, new SourcePosition(".env", 1), name))
             : null;
 }

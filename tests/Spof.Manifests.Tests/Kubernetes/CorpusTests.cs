@@ -3,7 +3,7 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Kubernetes;
 
-/// <summary>Numbers counted by reading the manifests themselves.</summary>
+/// <summary>Reads public manifests. The expected numbers were counted manually.</summary>
 public sealed class CorpusTests
 {
     [Fact]
@@ -55,7 +55,7 @@ public sealed class CorpusTests
     }
 
     [Fact]
-    public void Sock_shop_declares_what_its_carts_request_and_defines_what_it_scales_more_than_once()
+    public void Sock_shop_declares_resource_requests_for_carts_and_defines_scaled_workloads_more_than_once()
     {
         var workloads = Corpus.ReadKubernetes("sock-shop").Workloads;
 
@@ -72,7 +72,7 @@ public sealed class CorpusTests
     }
 
     [Fact]
-    public void Sock_shop_opens_four_Services()
+    public void Sock_shop_exposes_four_Services()
     {
         var exposures = Corpus.ReadKubernetes("sock-shop").Exposures;
 
@@ -88,7 +88,7 @@ public sealed class CorpusTests
     }
 
     [Fact]
-    public void Robot_shop_has_three_plain_workloads_beside_its_chart()
+    public void Robot_shop_has_three_workloads_outside_its_chart()
     {
         var model = Corpus.Read("robot-shop");
 
@@ -102,20 +102,20 @@ public sealed class CorpusTests
     }
 
     [Fact]
-    public void Kubernetes_examples_have_eleven_workloads_when_older_controllers_are_taken_as_variants()
+    public void Kubernetes_examples_have_eleven_workloads_when_older_controllers_count_as_variants()
     {
         var target = Corpus.ReadKubernetes("kubernetes-examples");
 
         Assert.Equal(11, target.Workloads.Length);
         Assert.Equal(10, target.Names.Length);
         var frontend = target.Workloads.Single(w => w.Id == "k8s:default/Deployment/frontend");
-        Assert.Equal((Count.Exactly(3), 3), (frontend.Instances, frontend.Variants.Length));
+        Assert.Equal((Count.FromExact(3), 3), (frontend.Instances, frontend.Variants.Length));
         Assert.Equal(["k8s:default/Deployment/redis-master"], target.Names.Single(n => n.Name == "redis-master").WorkloadIds);
         Assert.Equal(3, target.Exposures.DistinctBy(e => e.Id).Count());
     }
 
     [Fact]
-    public void Kubernetes_examples_show_replication_where_variables_and_options_say_so()
+    public void Replication_in_the_Kubernetes_examples_is_detected_from_variables_and_options()
     {
         var target = Corpus.ReadKubernetes("kubernetes-examples");
 
@@ -135,19 +135,19 @@ public sealed class CorpusTests
             ["k8s:default/Ingress/eshop-identity-api-loopback#/identity", "k8s:default/Ingress/eshop-webmvc-loopback#/webmvc"],
             target.Routes.Select(r => r.Id)
         );
-        Assert.All(target.Routes, r => Assert.Equal(target.Workloads[0].Id, r.ViaWorkloadId));
+        Assert.All(target.Routes, r => Assert.Equal(target.Workloads[0].Id, r.ProxyWorkloadId));
         Assert.Equal(3, target.Names.Length);
     }
 
     [Fact]
-    public void Patroni_leads_by_its_scope_and_is_read_by_its_replica_label()
+    public void Patroni_has_a_read_write_Service_for_its_scope_and_a_read_only_Service_for_its_replicas()
     {
         var target = Corpus.ReadKubernetes("patroni");
 
         var demo = target.Workloads.Single(w => w.Name == "patronidemo");
         Assert.Equal((ReplicationStyle.PrimaryReplica, "patronidemo"), (demo.Replication?.Style, demo.Replication?.ClusterName));
-        Assert.Equal(Access.Both, target.Names.Single(n => n.Name == "patronidemo").Serves);
-        Assert.Equal(Access.Read, target.Names.Single(n => n.Name == "patronidemo-repl").Serves);
+        Assert.Equal(AccessModes.Both, target.Names.Single(n => n.Name == "patronidemo").ServedAccess);
+        Assert.Equal(AccessModes.Read, target.Names.Single(n => n.Name == "patronidemo-repl").ServedAccess);
         Assert.Equal(["k8s:default/StatefulSet/citusdemo-1"], target.Names.Single(n => n.Name == "citusdemo-1").WorkloadIds);
         Assert.Empty(target.Unknowns);
     }

@@ -16,7 +16,7 @@ public sealed class EnvironmentTests
           Catalog__Url: http://catalog:8080
         """;
 
-    private static string Secret(string data) =>
+    private static string CreateSecret(string data) =>
         $"""
             apiVersion: v1
             kind: Secret
@@ -24,15 +24,20 @@ public sealed class EnvironmentTests
             {data}
             """;
 
-    private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+    private static string ToBase64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 
     private static Setting[] Read(string container, params string[] others) =>
-        [.. KubernetesText.ReadWorkload([KubernetesText.Deployment(container: container), .. others]).Containers[0].Environment];
+        [
+            .. KubernetesText
+                .ReadWorkload([KubernetesText.CreateDeployment(container: container), .. others])
+                .Containers[0]
+                .Environment,
+        ];
 
     [Fact]
-    public void A_value_that_others_make_ever_longer_is_unknown()
+    public void A_value_that_grows_exponentially_through_references_is_unknown()
     {
-        // Each is twice the one before: the last of them would have 10 * 2^20 characters.
+        // Each value is twice as long as the previous one, so the last would have 10 * 2^20 characters.
         var variables = Enumerable.Range(1, 20).Select(i => $"        - {{ name: V{i}, value: $(V{i - 1})$(V{i - 1}) }}");
 
         var settings = Read(
@@ -68,7 +73,7 @@ public sealed class EnvironmentTests
 
         Assert.Equal("cache", setting.Endpoints[0].Host);
         Assert.Equal(["env REDIS_HOST", "ConfigMap settings, key REDIS_HOST"], setting.Evidence.Select(e => e.Text));
-        Assert.Equal([Certainty.Declared, Certainty.Resolved], setting.Evidence.Select(e => e.How));
+        Assert.Equal([EvidenceCertainty.Declared, EvidenceCertainty.Resolved], setting.Evidence.Select(e => e.How));
         Assert.Equal(("1.yaml", 5), (setting.Evidence[1].At.Path, setting.Evidence[1].At.Line));
     }
 
@@ -78,7 +83,7 @@ public sealed class EnvironmentTests
     [InlineData("secretKeyRef: { name: absent, key: a }", "Secret 'absent' is not in the scanned files")]
     [InlineData("fieldRef: { fieldPath: status.podIP }", "the value is the pod's status.podIP, which is known only at run time")]
     [InlineData("resourceFieldRef: { resource: limits.cpu }", "the value is known only at run time")]
-    public void A_value_that_is_not_there_is_unknown_with_the_reason(string from, string reason) =>
+    public void A_missing_value_is_unknown_with_a_reason(string from, string reason) =>
         Assert.Equal(
             reason,
             Assert.Single(Read($"        env: [ {{ name: X, valueFrom: {{ {from} }} }} ]", Settings)).UnknownReason
@@ -88,11 +93,13 @@ public sealed class EnvironmentTests
     public void The_namespace_of_the_pod_is_known() =>
         Assert.Equal(
             "shop",
-            Assert.Single(Read("        env: [ { name: NS, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } } ]")).Plain
+            Assert
+                .Single(Read("        env: [ { name: NS, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } } ]"))
+                .NonSecretValue
         );
 
     [Fact]
-    public void EnvFrom_takes_every_key_with_its_prefix_and_env_stands_above_it()
+    public void EnvFrom_imports_every_key_with_its_prefix_and_env_overrides_it()
     {
         var settings = Read(
             "        envFrom: [ { prefix: APP_, configMapRef: { name: settings } } ]\n        env: [ { name: APP_REDIS_HOST, value: other } ]",
@@ -101,7 +108,7 @@ public sealed class EnvironmentTests
 
         Assert.Equal(["APP_REDIS_HOST", "APP_Catalog__Url"], settings.Select(s => s.Key));
         Assert.Equal("other", settings[0].Endpoints[0].Host);
-        Assert.Equal([false, true], settings.Select(s => s.IsFromList));
+        Assert.Equal([false, true], settings.Select(s => s.IsBulkImported));
     }
 
     [Fact]
@@ -109,21 +116,23 @@ public sealed class EnvironmentTests
     {
         Assert.Contains(
             KubernetesText
-                .ReadWorkload(KubernetesText.Deployment(container: "        envFrom: [ { secretRef: { name: absent } } ]"))
+                .ReadWorkload(KubernetesText.CreateDeployment(container: "        envFrom: [ { secretRef: { name: absent } } ]"))
                 .Unknowns,
             u => u.Reason == "Secret 'absent' is not in the scanned files"
         );
         Assert.Empty(
             KubernetesText
                 .ReadWorkload(
-                    KubernetesText.Deployment(container: "        envFrom: [ { secretRef: { name: absent, optional: true } } ]")
+                    KubernetesText.CreateDeployment(
+                        container: "        envFrom: [ { secretRef: { name: absent, optional: true } } ]"
+                    )
                 )
                 .Unknowns
         );
     }
 
     [Fact]
-    public void References_are_replaced_as_the_kubelet_does_it()
+    public void References_are_expanded_as_the_kubelet_expands_them()
     {
         var settings = Read(
             """
@@ -142,10 +151,10 @@ public sealed class EnvironmentTests
     }
 
     [Fact]
-    public void Variables_of_Services_are_known_to_references()
+    public void References_can_use_Service_environment_variables()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 container: "        env: [ { name: URL, value: 'http://$(ORDERS_DB_SERVICE_HOST):$(ORDERS_DB_SERVICE_PORT)' } ]"
             ),
             "apiVersion: v1\nkind: Service\nmetadata: { name: orders-db, namespace: shop }\nspec: { type: ExternalName, externalName: x.test, ports: [ { port: 81 } ] }\n"
@@ -157,14 +166,14 @@ public sealed class EnvironmentTests
     [Theory]
     [InlineData("data", true)]
     [InlineData("stringData", false)]
-    public void A_Secret_gives_hosts_and_is_dropped(string field, bool isEncoded)
+    public void Hosts_are_read_from_a_Secret_and_its_value_is_discarded(string field, bool isEncoded)
     {
         const string Connection = "Host=orders-db;Port=5432;Database=orders;Username=app;Password=hunter2-Hunter2";
         var model = KubernetesText.ReadAll(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 container: "        env: [ { name: ConnectionStrings__Orders, valueFrom: { secretKeyRef: { name: db, key: cs } } } ]"
             ),
-            Secret($"{field}:\n  cs: {(isEncoded ? Base64(Connection) : Connection)}")
+            CreateSecret($"{field}:\n  cs: {(isEncoded ? ToBase64(Connection) : Connection)}")
         );
 
         var setting = model.Targets[0].Workloads[0].Containers[0].Environment[0];
@@ -172,15 +181,15 @@ public sealed class EnvironmentTests
             ("orders-db", 5432, "orders"),
             (setting.Endpoints[0].Host, setting.Endpoints[0].Port, setting.Endpoints[0].Database)
         );
-        AssertNowhere(model, "hunter2", Base64(Connection));
+        AssertContainsNoSecrets(model, "hunter2", ToBase64(Connection));
     }
 
     [Fact]
-    public void Secrets_reach_the_model_by_no_way()
+    public void Secrets_never_reach_the_model()
     {
         const string Word = "s3cr3tW0rdXYZ";
         var model = KubernetesText.ReadAll(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 container: """
                         envFrom: [ { secretRef: { name: db } } ]
                         env:
@@ -192,13 +201,13 @@ public sealed class EnvironmentTests
                 """,
                 pod: "      volumes: [ { name: s, secret: { secretName: db } } ]"
             ),
-            Secret(
-                $"stringData:\n  plain: {Word}\n  url: amqp://app:{Word}@rabbitmq:5672/\n  appsettings.secrets.json: '{{ \"Jwt\": {{ \"Key\": \"{Word}\" }} }}'\ndata:\n  encoded: {Base64(Word)}\n  broken: '***{Word}'"
+            CreateSecret(
+                $"stringData:\n  plain: {Word}\n  url: amqp://app:{Word}@rabbitmq:5672/\n  appsettings.secrets.json: '{{ \"Jwt\": {{ \"Key\": \"{Word}\" }} }}'\ndata:\n  encoded: {ToBase64(Word)}\n  broken: '***{Word}'"
             )
         );
 
         Assert.NotEmpty(model.Targets[0].Workloads[0].Containers[0].Environment);
-        AssertNowhere(model, Word, Base64(Word));
+        AssertContainsNoSecrets(model, Word, ToBase64(Word));
     }
 
     [Fact]
@@ -219,7 +228,7 @@ public sealed class EnvironmentTests
     public void A_mounted_overlay_of_the_environment_wins_over_the_base_and_lines_are_kept()
     {
         var workload = KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 container: "        volumeMounts: [ { name: c, mountPath: /app/config } ]\n        env: [ { name: Redis__Host, value: from-env } ]",
                 pod: "      volumes: [ { name: c, configMap: { name: files } } ]"
             ),
@@ -247,13 +256,13 @@ public sealed class EnvironmentTests
     }
 
     [Fact]
-    public void A_mounted_proxy_file_is_handed_to_its_parser_with_its_place()
+    public void A_mounted_proxy_file_is_passed_to_its_parser_with_its_location()
     {
         var parser = new RecordingParser();
 
         var model = KubernetesText.ReadAll(
             [parser],
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 "proxy",
                 pod: "      volumes: [ { name: c, configMap: { name: nginx, items: [ { key: main, path: nginx.conf } ] } } ]",
                 container: "        volumeMounts: [ { name: c, mountPath: /etc/nginx } ]"
@@ -271,10 +280,10 @@ public sealed class EnvironmentTests
     }
 
     [Fact]
-    public void A_mounted_nginx_proxy_leads_to_its_backends_through_included_files_and_variables()
+    public void A_mounted_nginx_configuration_resolves_its_backends_through_includes_and_variables()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 "proxy",
                 pod: "      volumes: [ { name: c, configMap: { name: nginx } } ]",
                 container: "        env: [ { name: ORDERS_HOST, value: orders } ]\n        volumeMounts: [ { name: c, mountPath: /etc/nginx/conf.d } ]"
@@ -295,18 +304,18 @@ public sealed class EnvironmentTests
         var route = Assert.Single(target.Routes);
         Assert.Equal(
             ("k8s:shop/Deployment/proxy", 80, "orders", "shop"),
-            (route.ViaWorkloadId, route.ListenPort, route.Backends[0].Address.Host, route.Backends[0].Scope)
+            (route.ProxyWorkloadId, route.ListenPort, route.Backends[0].Address.Host, route.Backends[0].Scope)
         );
         Assert.Equal(("1.yaml", 8), (route.Backends[0].At.At.Path, route.Backends[0].At.At.Line));
     }
 
     [Fact]
-    public void A_proxy_file_is_read_with_what_it_includes_and_the_environment()
+    public void A_proxy_file_is_read_with_its_includes_and_environment_variables()
     {
         var parser = new RecordingParser();
         KubernetesText.ReadAll(
             [parser],
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 "proxy",
                 pod: "      volumes: [ { name: c, configMap: { name: nginx } } ]",
                 container: "        env: [ { name: HOST, value: orders }, { name: P, valueFrom: { fieldRef: { fieldPath: status.podIP } } } ]\n        volumeMounts: [ { name: c, mountPath: /etc/nginx } ]"
@@ -315,13 +324,13 @@ public sealed class EnvironmentTests
         );
 
         var source = Assert.Single(parser.Sources);
-        Assert.Equal(["/etc/nginx/other.txt"], source.Include!("*.txt").Select(f => f.FileName));
-        Assert.Equal("orders", source.Environment!("HOST")?.Text);
-        Assert.False(source.Environment("P")!.IsKnown);
-        Assert.Null(source.Environment("ABSENT"));
+        Assert.Equal(["/etc/nginx/other.txt"], source.ResolveInclude!("*.txt").Select(f => f.FileName));
+        Assert.Equal("orders", source.GetEnvironmentVariable!("HOST")?.Text);
+        Assert.False(source.GetEnvironmentVariable("P")!.IsKnown);
+        Assert.Null(source.GetEnvironmentVariable("ABSENT"));
     }
 
-    private static void AssertNowhere(ManifestModel model, params string[] secrets)
+    private static void AssertContainsNoSecrets(ManifestModel model, params string[] secrets)
     {
         var json = JsonSerializer.Serialize(model);
         Assert.All(secrets, s => Assert.DoesNotContain(s, json, StringComparison.OrdinalIgnoreCase));
@@ -333,7 +342,7 @@ public sealed class EnvironmentTests
 
         public string Format => "test";
 
-        public bool Claims(string fileName, string text) => fileName.EndsWith(".conf", StringComparison.Ordinal);
+        public bool CanParse(string fileName, string text) => fileName.EndsWith(".conf", StringComparison.Ordinal);
 
         public ProxyRoutes Parse(ProxyConfigSource source)
         {
@@ -350,10 +359,10 @@ public sealed class EnvironmentTests
     [InlineData(
         "command: [ dotnet, Orders.dll ]\n        args: [ \"--Services__Inventory=http://$(HOST)\" ]\n        env: [ { name: HOST, value: inventory } ]"
     )]
-    public void Configuration_on_the_command_line_is_a_setting_that_comes_last(string container)
+    public void Command_line_configuration_is_a_setting_with_the_highest_precedence(string container)
     {
         var settings = KubernetesText
-            .ReadWorkload(KubernetesText.Deployment(container: "        " + container))
+            .ReadWorkload(KubernetesText.CreateDeployment(container: "        " + container))
             .Containers[0]
             .Environment;
 
@@ -365,11 +374,11 @@ public sealed class EnvironmentTests
     [InlineData("args: [ \"--Inventory=http://inventory\" ]", 0)]
     [InlineData("command: [ dotnet, Orders.dll ]\n        args: [ \"--urls=http://+:80\" ]", 0)]
     [InlineData("args: [ \"--web.listen-address=:9090\", /etc/x:y, \"a b:c=d\" ]", 0)]
-    public void A_key_without_sections_counts_only_where_the_program_is_known_to_be_one_of_NET(string container, int count) =>
+    public void A_key_without_sections_is_a_setting_only_for_a_known_dotnet_program(string container, int count) =>
         Assert.Equal(
             count,
             KubernetesText
-                .ReadWorkload(KubernetesText.Deployment(container: "        " + container))
+                .ReadWorkload(KubernetesText.CreateDeployment(container: "        " + container))
                 .Containers[0]
                 .Environment.Length
         );
@@ -379,7 +388,9 @@ public sealed class EnvironmentTests
     {
         var container = KubernetesText
             .ReadWorkload(
-                KubernetesText.Deployment(container: "        args: [ \"--ConnectionStrings:Pg=Host=db;Password=hunter2x\" ]")
+                KubernetesText.CreateDeployment(
+                    container: "        args: [ \"--ConnectionStrings:Pg=Host=db;Password=hunter2x\" ]"
+                )
             )
             .Containers[0];
 

@@ -5,16 +5,16 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Kubernetes;
 
-/// <summary>Reads manifests given as text, one file each: 0.yaml, 1.yaml, …</summary>
+/// <summary>Reads manifests from strings. Each string becomes one file: 0.yaml, 1.yaml, and so on.</summary>
 internal static class KubernetesText
 {
-    public static ManifestModel ReadAll(params string[] files) => ReadAll(ManifestFormats.Proxies, files);
+    public static ManifestModel ReadAll(params string[] files) => ReadAll(ManifestFormats.ProxyParsers, files);
 
     public static ManifestModel ReadAll(IReadOnlyList<IProxyConfigParser> proxies, params string[] files)
     {
         var format = new KubernetesFormat(proxies);
-        var reading = new ManifestReading(new FileSet(".", [], 0), "Production");
-        var texts = files.Select((text, i) => new ManifestFile($"{i}.yaml", text, () => text)).Where(format.Claims).ToList();
+        var reading = new ManifestScanContext(new ScannedFiles(".", [], 0), "Production");
+        var texts = files.Select((text, i) => new ManifestFile($"{i}.yaml", text, () => text)).Where(format.CanRead).ToList();
         format.Read(texts, reading);
         return reading.ToModel();
     }
@@ -23,8 +23,10 @@ internal static class KubernetesText
 
     public static WorkloadDeclaration ReadWorkload(params string[] files) => Assert.Single(Read(files).Workloads);
 
-    /// <summary>A Deployment with one container; text at the given indentation is put where it belongs.</summary>
-    public static string Deployment(
+    /// <summary>
+    /// Creates a Deployment with one container. Each YAML argument is inserted into its section with the indentation that it has.
+    /// </summary>
+    public static string CreateDeployment(
         string name = "orders",
         string ns = "shop",
         string spec = "  replicas: 2",

@@ -7,7 +7,7 @@ public class MissingConfigurationTests
     [Fact]
     public void The_routes_of_a_proxy_whose_ConfigMap_is_missing_are_unknown_and_listed()
     {
-        var model = KubernetesText.ReadAll(Mounting("nginx:1.29", "/etc/nginx/nginx.conf"));
+        var model = KubernetesText.ReadAll(CreateWorkloadWithMount("nginx:1.29", "/etc/nginx/nginx.conf"));
 
         var unknown = Assert.Single(Assert.Single(model.Targets).Unknowns);
         Assert.Equal("routes of k8s:shop/Deployment/edge", unknown.What);
@@ -20,10 +20,10 @@ public class MissingConfigurationTests
     }
 
     [Fact]
-    public void A_ConfigMap_without_the_mounted_key_is_missing_too()
+    public void A_ConfigMap_without_the_mounted_key_counts_as_missing()
     {
         var target = KubernetesText.Read(
-            Mounting("haproxy:3", "/usr/local/etc/haproxy/haproxy.cfg"),
+            CreateWorkloadWithMount("haproxy:3", "/usr/local/etc/haproxy/haproxy.cfg"),
             """
             apiVersion: v1
             kind: ConfigMap
@@ -36,9 +36,9 @@ public class MissingConfigurationTests
     }
 
     [Fact]
-    public void What_is_no_configuration_of_a_proxy_is_a_note()
+    public void A_missing_file_that_is_not_a_proxy_configuration_is_a_note()
     {
-        var model = KubernetesText.ReadAll(Mounting("shop/orders:1", "/app/nginx.conf"));
+        var model = KubernetesText.ReadAll(CreateWorkloadWithMount("shop/orders:1", "/app/nginx.conf"));
 
         Assert.Empty(Assert.Single(model.Targets).Unknowns);
         var gap = Assert.Single(model.Gaps);
@@ -47,11 +47,11 @@ public class MissingConfigurationTests
     }
 
     [Fact]
-    public void A_plain_nginx_and_a_missing_certificate_are_no_fault()
+    public void A_default_nginx_and_a_missing_certificate_are_not_errors()
     {
         var model = KubernetesText.ReadAll(
-            KubernetesText.Deployment("site", image: "nginx"),
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment("site", image: "nginx"),
+            KubernetesText.CreateDeployment(
                 "edge",
                 image: "nginx",
                 pod: "      volumes: [ { name: tls, secret: { secretName: tls } } ]",
@@ -63,8 +63,8 @@ public class MissingConfigurationTests
         Assert.Empty(model.Gaps);
     }
 
-    private static string Mounting(string image, string path) =>
-        KubernetesText.Deployment(
+    private static string CreateWorkloadWithMount(string image, string path) =>
+        KubernetesText.CreateDeployment(
             "edge",
             image: image,
             pod: "      volumes: [ { name: conf, configMap: { name: edge-nginx } } ]",
@@ -77,7 +77,7 @@ public class MissingConfigurationTests
     [InlineData("acme/haproxy-ingress:1", "", 0)]
     [InlineData("traefik:3", "        args: [ --providers.kubernetesingress ]", 0)]
     [InlineData("nginx:1.27", "", 0)]
-    public void A_proxy_without_any_configuration_leads_nobody_knows_where_unless_the_cluster_tells_its_routes(
+    public void A_proxy_without_configuration_has_unknown_backends_unless_the_cluster_defines_its_routes(
         string image,
         string container,
         int unknowns
@@ -85,7 +85,7 @@ public class MissingConfigurationTests
         Assert.Equal(
             unknowns,
             KubernetesText
-                .Read(KubernetesText.Deployment("edge", image: image, container: container))
-                .Unknowns.Count(u => u.LeadsFrom == "k8s:shop/Deployment/edge")
+                .Read(KubernetesText.CreateDeployment("edge", image: image, container: container))
+                .Unknowns.Count(u => u.UnresolvedCallerId == "k8s:shop/Deployment/edge")
         );
 }

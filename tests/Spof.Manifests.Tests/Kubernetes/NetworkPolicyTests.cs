@@ -6,18 +6,18 @@ public sealed class NetworkPolicyTests
 {
     private static readonly string[] Shop =
     [
-        Workload("web"),
-        Workload("orders"),
-        Workload("orders-db"),
-        Workload("mail", "post"),
+        CreateWorkload("web"),
+        CreateWorkload("orders"),
+        CreateWorkload("orders-db"),
+        CreateWorkload("mail", "post"),
     ];
 
     [Fact]
-    public void A_rule_names_who_may_call_the_selected_pods()
+    public void An_ingress_rule_defines_the_callers_of_the_selected_pods()
     {
         var traffic = Assert.Single(
-            Traffic(
-                Policy(
+            ReadTraffic(
+                CreatePolicy(
                     "orders",
                     """
                       ingress:
@@ -35,19 +35,19 @@ public sealed class NetworkPolicyTests
     }
 
     [Fact]
-    public void An_egress_rule_names_whom_the_selected_pods_may_call() =>
+    public void An_egress_rule_defines_the_destinations_of_the_selected_pods() =>
         Assert.Equal(
             ["web>orders"],
-            Pairs(Policy("web", "  egress: [ { to: [ { podSelector: { matchLabels: { app: orders } } } ] } ]"))
+            ReadTrafficPairs(CreatePolicy("web", "  egress: [ { to: [ { podSelector: { matchLabels: { app: orders } } } ] } ]"))
         );
 
     [Fact]
-    public void Both_ends_of_one_call_give_it_once() =>
+    public void A_call_that_is_allowed_at_both_ends_is_recorded_once() =>
         Assert.Equal(
             ["web>orders"],
-            Pairs(
-                Policy("web", "  egress: [ { to: [ { podSelector: { matchLabels: { app: orders } } } ] } ]"),
-                Policy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: web } } } ] } ]")
+            ReadTrafficPairs(
+                CreatePolicy("web", "  egress: [ { to: [ { podSelector: { matchLabels: { app: orders } } } ] } ]"),
+                CreatePolicy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: web } } } ] } ]")
                     .Replace("name: p", "name: q", StringComparison.Ordinal)
             )
         );
@@ -56,8 +56,8 @@ public sealed class NetworkPolicyTests
     public void Each_peer_and_each_value_of_a_selector_counts() =>
         Assert.Equal(
             ["orders>orders-db", "web>orders-db"],
-            Pairs(
-                Policy(
+            ReadTrafficPairs(
+                CreatePolicy(
                     "orders-db",
                     "  ingress: [ { from: [ { podSelector: { matchExpressions: [ { key: app, operator: In, values: [ web, orders ] } ] } } ] } ]"
                 )
@@ -78,31 +78,32 @@ public sealed class NetworkPolicyTests
     [InlineData("  ingress: [ { from: [ { podSelector: { matchExpressions: [ { key: app, operator: Exists } ] } } ] } ]")]
     [InlineData("  ingress: [ { from: [ { ipBlock: { cidr: 10.0.0.0/8 } } ] } ]")]
     [InlineData("  policyTypes: [ Ingress ]")]
-    public void What_allows_everything_or_nothing_hints_at_no_call(string rules) => Assert.Empty(Pairs(Policy("orders", rules)));
+    public void A_policy_that_allows_everything_or_nothing_implies_no_call(string rules) =>
+        Assert.Empty(ReadTrafficPairs(CreatePolicy("orders", rules)));
 
     [Theory]
     [InlineData("{ }")]
     [InlineData("{ matchLabels: }")]
     [InlineData("{ matchExpressions: [ { key: app, operator: DoesNotExist } ] }")]
-    public void A_policy_about_every_pod_hints_at_no_call(string selector)
+    public void A_policy_that_selects_every_pod_implies_no_call(string selector)
     {
         var model = Read(
-            Policy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: web } } } ] } ]")
+            CreatePolicy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: web } } } ] } ]")
                 .Replace("{ matchLabels: { app: orders } }", selector, StringComparison.Ordinal)
         );
 
-        Assert.Empty(Assert.Single(model.Targets).Traffic);
+        Assert.Empty(Assert.Single(model.Targets).AllowedTraffic);
         Assert.Empty(model.Gaps);
     }
 
     [Theory]
     [InlineData("Ingress", 0)]
     [InlineData("Egress", 1)]
-    public void A_direction_that_the_policy_is_not_about_is_not_read(string type, int expected) =>
+    public void A_direction_outside_the_policy_types_is_ignored(string type, int expected) =>
         Assert.Equal(
             expected,
-            Pairs(
-                Policy(
+            ReadTrafficPairs(
+                CreatePolicy(
                     "web",
                     $"  policyTypes: [ {type} ]\n  egress: [ {"{"} to: [ {"{"} podSelector: {"{"} matchLabels: {"{"} app: orders {"}"} {"}"} {"}"} ] {"}"} ]"
                 )
@@ -110,23 +111,31 @@ public sealed class NetworkPolicyTests
         );
 
     [Fact]
-    public void A_pod_that_may_call_its_like_needs_no_other() =>
-        Assert.Empty(Pairs(Policy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: orders } } } ] } ]")));
+    public void Traffic_between_pods_of_one_workload_is_not_a_dependency() =>
+        Assert.Empty(
+            ReadTrafficPairs(
+                CreatePolicy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: orders } } } ] } ]")
+            )
+        );
 
     [Fact]
-    public void Pods_of_the_same_labels_in_another_namespace_are_not_meant() =>
-        Assert.Empty(Pairs(Policy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: mail } } } ] } ]")));
+    public void Pods_with_the_same_labels_in_another_namespace_are_not_selected() =>
+        Assert.Empty(
+            ReadTrafficPairs(
+                CreatePolicy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: mail } } } ] } ]")
+            )
+        );
 
     [Theory]
     [InlineData("{ matchLabels: { kubernetes.io/metadata.name: post } }")]
     [InlineData("{ matchLabels: { team: letters } }")]
     [InlineData("{ }")]
-    public void Pods_of_another_namespace_are_found_by_what_is_known_of_it(string space) =>
+    public void Pods_in_another_namespace_are_selected_by_the_known_namespace_labels(string space) =>
         Assert.Equal(
             ["mail>orders"],
-            Pairs(
+            ReadTrafficPairs(
                 "apiVersion: v1\nkind: Namespace\nmetadata: { name: post, labels: { team: letters } }",
-                Policy(
+                CreatePolicy(
                         "orders",
                         "  ingress: [ { from: [ { namespaceSelector: SPACE, podSelector: { matchLabels: { app: mail } } } ] } ]"
                     )
@@ -137,28 +146,28 @@ public sealed class NetworkPolicyTests
     [Theory]
     [InlineData("{ matchLabels: { team: letters } }")]
     [InlineData("{ matchLabels: { kubernetes.io/metadata.name: shop } }")]
-    public void A_namespace_whose_labels_no_manifest_shows_is_not_guessed(string space)
+    public void Undeclared_namespace_labels_are_not_guessed(string space)
     {
         var model = Read(
-            Policy(
+            CreatePolicy(
                     "orders",
                     "  ingress: [ { from: [ { namespaceSelector: SPACE, podSelector: { matchLabels: { app: mail } } } ] } ]"
                 )
                 .Replace("SPACE", space, StringComparison.Ordinal)
         );
 
-        Assert.Empty(Assert.Single(model.Targets).Traffic);
+        Assert.Empty(Assert.Single(model.Targets).AllowedTraffic);
         Assert.Empty(model.Gaps);
     }
 
     [Theory]
     [InlineData("post", "mail>orders")]
     [InlineData("shop", null)]
-    public void A_whole_namespace_stands_for_its_only_workload(string ns, string? expected) =>
+    public void A_namespace_selector_resolves_to_the_only_workload_of_the_namespace(string ns, string? expected) =>
         Assert.Equal(
             expected,
-            Pairs(
-                    Policy(
+            ReadTrafficPairs(
+                    CreatePolicy(
                             "orders",
                             "  ingress: [ { from: [ { namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: NS } } } ] } ]"
                         )
@@ -168,48 +177,48 @@ public sealed class NetworkPolicyTests
         );
 
     [Fact]
-    public void The_pods_that_an_operator_makes_are_found_by_their_resource() =>
+    public void Pods_that_an_operator_creates_resolve_to_their_custom_resource() =>
         Assert.Equal(
             ["orders>ledger"],
-            Pairs(
+            ReadTrafficPairs(
                 "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: { name: ledger, namespace: shop }\nspec: { instances: 3 }",
-                Policy("orders", "  egress: [ { to: [ { podSelector: { matchLabels: { cnpg.io/cluster: ledger } } } ] } ]")
+                CreatePolicy("orders", "  egress: [ { to: [ { podSelector: { matchLabels: { cnpg.io/cluster: ledger } } } ] } ]")
             )
         );
 
     [Theory]
     [InlineData("order", "web", 5)]
     [InlineData("orders", "wep", 7)]
-    public void A_policy_about_pods_that_are_not_there_is_told(string subject, string peer, int line)
+    public void A_policy_that_selects_missing_pods_is_reported(string subject, string peer, int line)
     {
         var model = Read(
-            Policy(
+            CreatePolicy(
                 subject,
                 $"  ingress:\n  - from: [ {"{"} podSelector: {"{"} matchLabels: {"{"} app: {peer} {"}"} {"}"} {"}"} ]"
             )
         );
 
-        Assert.Empty(Assert.Single(model.Targets).Traffic);
+        Assert.Empty(Assert.Single(model.Targets).AllowedTraffic);
         var gap = Assert.Single(model.Gaps);
         Assert.Equal("NetworkPolicy 'p' selects pods that match no workload in the scanned files.", gap.Reason);
         Assert.Equal(line, gap.At.Line);
     }
 
     [Fact]
-    public void A_policy_of_another_vendor_is_told_as_not_read()
+    public void A_vendor_specific_policy_is_reported_as_not_read()
     {
         var model = Read(
-            Policy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: web } } } ] } ]")
+            CreatePolicy("orders", "  ingress: [ { from: [ { podSelector: { matchLabels: { app: web } } } ] } ]")
                 .Replace("networking.k8s.io/v1", "crd.projectcalico.org/v1", StringComparison.Ordinal)
         );
 
-        Assert.Empty(Assert.Single(model.Targets).Traffic);
+        Assert.Empty(Assert.Single(model.Targets).AllowedTraffic);
         Assert.Contains("crd.projectcalico.org/v1 NetworkPolicy", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
     }
 
-    private static string Workload(string name, string ns = "shop") => KubernetesText.Deployment(name, ns);
+    private static string CreateWorkload(string name, string ns = "shop") => KubernetesText.CreateDeployment(name, ns);
 
-    private static string Policy(string app, string rules) =>
+    private static string CreatePolicy(string app, string rules) =>
         $"""
             apiVersion: networking.k8s.io/v1
             kind: NetworkPolicy
@@ -221,11 +230,12 @@ public sealed class NetworkPolicyTests
 
     private static ManifestModel Read(params string[] files) => KubernetesText.ReadAll([.. Shop, .. files]);
 
-    private static IEnumerable<TrafficDeclaration> Traffic(params string[] files) => Assert.Single(Read(files).Targets).Traffic;
+    private static IEnumerable<TrafficDeclaration> ReadTraffic(params string[] files) =>
+        Assert.Single(Read(files).Targets).AllowedTraffic;
 
-    private static string[] Pairs(params string[] files) =>
+    private static string[] ReadTrafficPairs(params string[] files) =>
         [
-            .. Traffic(files)
+            .. ReadTraffic(files)
                 .Select(t => $"{t.FromWorkloadId.Split('/')[^1]}>{t.ToWorkloadId.Split('/')[^1]}")
                 .Order(StringComparer.Ordinal),
         ];

@@ -4,12 +4,12 @@ namespace Spof.Manifests.Tests.Kubernetes;
 
 public sealed class PlacementTests
 {
-    private static WorkloadDeclaration Read(string pod) => KubernetesText.ReadWorkload(KubernetesText.Deployment(pod: pod));
+    private static WorkloadDeclaration Read(string pod) => KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(pod: pod));
 
     [Theory]
     [InlineData("DoNotSchedule", true)]
     [InlineData("ScheduleAnyway", false)]
-    public void A_spread_constraint_is_hard_only_when_the_scheduler_must_obey(string whenUnsatisfiable, bool isHard)
+    public void A_spread_constraint_is_hard_only_if_the_scheduler_enforces_it(string whenUnsatisfiable, bool isHard)
     {
         var spread = Assert.Single(
             Read(
@@ -20,7 +20,7 @@ public sealed class PlacementTests
             ).Placement.Spread
         );
 
-        Assert.Equal((DomainKind.Zone, 2, 3, isHard), (spread.Kind, spread.MaxSkew, spread.MinDomains, spread.IsHard));
+        Assert.Equal((FailureDomainKind.Zone, 2, 3, isHard), (spread.Kind, spread.MaxSkew, spread.MinDomains, spread.IsHard));
     }
 
     [Theory]
@@ -42,7 +42,7 @@ public sealed class PlacementTests
     }
 
     [Fact]
-    public void Expressions_select_too() =>
+    public void Match_expressions_also_select_pods() =>
         Assert.Single(
             Read(
                 """
@@ -68,7 +68,7 @@ public sealed class PlacementTests
         ).Placement.Spread;
 
         Assert.Equal(
-            [(DomainKind.Host, true, null), (DomainKind.Zone, false, (int?)null)],
+            [(FailureDomainKind.Host, true, null), (FailureDomainKind.Zone, false, (int?)null)],
             spread.Select(s => (s.Kind, s.IsHard, s.MaxSkew))
         );
     }
@@ -92,7 +92,7 @@ public sealed class PlacementTests
     public void A_node_selector_limits_zone_and_region()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 pod: """
                       nodeSelector:
                         topology.kubernetes.io/zone: eu-1a
@@ -105,7 +105,7 @@ public sealed class PlacementTests
         var placement = target.Workloads[0].Placement;
         Assert.Equal(["eu-1a"], placement.Zones);
         Assert.Equal(["eu-1"], placement.Regions);
-        Assert.Equal([DomainKind.Zone, DomainKind.Region], placement.LimitedBy.Select(l => l.Kind));
+        Assert.Equal([FailureDomainKind.Zone, FailureDomainKind.Region], placement.Restrictions.Select(l => l.Kind));
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class PlacementTests
         );
 
     [Fact]
-    public void A_term_without_a_zone_lifts_the_limit() =>
+    public void An_affinity_term_without_a_zone_removes_the_zone_restriction() =>
         Assert.Empty(
             Read(
                 """
@@ -172,7 +172,7 @@ public sealed class PlacementTests
         );
 
     [Fact]
-    public void Nothing_said_is_nothing_known()
+    public void Placement_is_unknown_without_constraints()
     {
         var placement = Read("").Placement;
 

@@ -14,7 +14,7 @@ public sealed class ProjectGatewayTests
     private static ManifestModel Read(string image, params (string Path, string Text)[] files)
     {
         using var tree = new TempTree([
-            ("k8s/edge.yaml", KubernetesText.Deployment("edge", image: image)),
+            ("k8s/edge.yaml", KubernetesText.CreateDeployment("edge", image: image)),
             ("src/Shop.Gateway/appsettings.json", Settings),
             ("src/Shop.Gateway/Shop.Gateway.csproj", "<Project/>"),
             .. files,
@@ -23,16 +23,16 @@ public sealed class ProjectGatewayTests
     }
 
     [Fact]
-    public void A_workload_whose_image_names_a_project_with_YARP_routes_forwards_by_them()
+    public void A_workload_uses_the_YARP_routes_of_the_project_that_matches_its_image()
     {
         var model = Read("registry.test/acme/shop-gateway:1.4");
 
         var route = Assert.Single(Assert.Single(model.Targets).Routes);
         Assert.Equal(
             ("k8s:shop/Deployment/edge", "orders", "shop"),
-            (route.ViaWorkloadId, route.Backends[0].Address.Host, route.Backends[0].Scope)
+            (route.ProxyWorkloadId, route.Backends[0].Address.Host, route.Backends[0].Scope)
         );
-        Assert.Equal(Certainty.Resolved, route.At.How);
+        Assert.Equal(EvidenceCertainty.Resolved, route.At.How);
         Assert.Contains(model.Inputs, i => i is { Path: "src/Shop.Gateway/appsettings.json", Format: "yarp" });
         Assert.Empty(model.Gaps);
     }
@@ -52,7 +52,7 @@ public sealed class ProjectGatewayTests
     }
 
     [Fact]
-    public void An_image_that_names_two_projects_means_neither() =>
+    public void An_image_that_matches_two_projects_is_linked_to_neither() =>
         Assert.Empty(
             Assert
                 .Single(

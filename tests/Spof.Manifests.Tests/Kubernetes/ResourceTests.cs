@@ -2,19 +2,19 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Kubernetes;
 
-/// <summary>What containers request and are held to, and where an autoscaler keeps them.</summary>
+/// <summary>Tests container requests and limits, and the utilization target of an autoscaler.</summary>
 public sealed class ResourceTests
 {
-    private static InstanceResources? Resources(string resources) =>
+    private static InstanceResources? ReadResources(string resources) =>
         KubernetesText
-            .ReadWorkload(KubernetesText.Deployment(container: "        resources: " + resources))
+            .ReadWorkload(KubernetesText.CreateDeployment(container: "        resources: " + resources))
             .Containers[0]
             .Resources;
 
-    private static ScalingDeclaration? Scaling(string spec, string kind = "HorizontalPodAutoscaler") =>
+    private static ScalingDeclaration? ReadScaling(string spec, string kind = "HorizontalPodAutoscaler") =>
         KubernetesText
             .ReadWorkload(
-                KubernetesText.Deployment(),
+                KubernetesText.CreateDeployment(),
                 $"""
                 apiVersion: {(kind == "ScaledObject" ? "keda.sh/v1alpha1" : "autoscaling/v2")}
                 kind: {kind}
@@ -29,7 +29,7 @@ public sealed class ResourceTests
     [Fact]
     public void Requests_and_limits_are_read_with_their_lines()
     {
-        var read = Resources("{ requests: { cpu: 250m, memory: 128Mi }, limits: { cpu: '1.5', memory: 1G } }")!;
+        var read = ReadResources("{ requests: { cpu: 250m, memory: 128Mi }, limits: { cpu: '1.5', memory: 1G } }")!;
 
         Assert.Equal(
             (0.25m, 1.5m, 134_217_728m, 1_000_000_000m),
@@ -42,8 +42,11 @@ public sealed class ResourceTests
     }
 
     [Fact]
-    public void A_limit_alone_is_the_request_too() =>
-        Assert.Equal((2m, 2m), (Resources("{ limits: { cpu: 2 } }")!.CpuRequest, Resources("{ limits: { cpu: 2 } }")!.CpuLimit));
+    public void A_limit_without_a_request_is_also_the_request() =>
+        Assert.Equal(
+            (2m, 2m),
+            (ReadResources("{ limits: { cpu: 2 } }")!.CpuRequest, ReadResources("{ limits: { cpu: 2 } }")!.CpuLimit)
+        );
 
     [Theory]
     [InlineData("{ }")]
@@ -51,7 +54,7 @@ public sealed class ResourceTests
     [InlineData("{ requests: { cpu: -1 } }")]
     [InlineData("{ requests: { cpu: 0 } }")]
     [InlineData("{ requests: { nvidia.com/gpu: 1 } }")]
-    public void What_is_no_amount_of_CPU_or_memory_is_not_declared(string resources) => Assert.Null(Resources(resources));
+    public void An_invalid_CPU_or_memory_quantity_counts_as_undeclared(string resources) => Assert.Null(ReadResources(resources));
 
     [Theory]
     [InlineData("  targetCPUUtilizationPercentage: 50", 0.5)]
@@ -61,13 +64,13 @@ public sealed class ResourceTests
     )]
     [InlineData("  metrics: [{ type: Resource, resource: { name: cpu, targetAverageUtilization: 70 } }]", 0.7)]
     [InlineData("  maxReplicas: 5", 0.8)]
-    public void The_share_of_the_request_that_an_autoscaler_keeps_is_read(string spec, double expected) =>
-        Assert.Equal((decimal)expected, Scaling(spec)!.Utilisation);
+    public void The_target_utilization_of_an_autoscaler_is_read(string spec, double expected) =>
+        Assert.Equal((decimal)expected, ReadScaling(spec)!.TargetUtilization);
 
     [Fact]
-    public void Beside_other_metrics_the_one_about_CPU_is_taken()
+    public void The_CPU_metric_is_selected_among_several_metrics()
     {
-        var scaling = Scaling(
+        var scaling = ReadScaling(
             """
               metrics:
               - { type: Pods, pods: { metric: { name: requests }, target: { type: AverageValue, averageValue: 100 } } }
@@ -75,7 +78,10 @@ public sealed class ResourceTests
             """
         )!;
 
-        Assert.Equal((null, 0.3m, "main", null), (scaling.Utilisation, scaling.Cores, scaling.Container, scaling.UnknownReason));
+        Assert.Equal(
+            (null, 0.3m, "main", null),
+            (scaling.TargetUtilization, scaling.TargetCores, scaling.Container, scaling.UnknownReason)
+        );
     }
 
     [Theory]
@@ -83,28 +89,28 @@ public sealed class ResourceTests
         "  metrics: [{ type: Resource, resource: { name: memory, target: { type: Utilization, averageUtilization: 60 } } }]"
     )]
     [InlineData("  metrics: [{ type: External, external: { metric: { name: queue }, target: { type: Value, value: 30 } } }]")]
-    public void Another_metric_says_nothing_about_the_load_of_an_instance(string spec) =>
-        Assert.Contains("does not scale on CPU", Scaling(spec)!.UnknownReason, StringComparison.Ordinal);
+    public void Other_metrics_do_not_determine_the_load_of_an_instance(string spec) =>
+        Assert.Contains("does not scale on CPU", ReadScaling(spec)!.UnknownReason, StringComparison.Ordinal);
 
     [Fact]
     public void A_KEDA_trigger_on_CPU_is_read_and_one_on_a_queue_is_not()
     {
         Assert.Equal(
             0.6m,
-            Scaling(
+            ReadScaling(
                 "  triggers: [{ type: cpu, metricType: Utilization, metadata: { value: '60' } }]",
                 "ScaledObject"
-            )!.Utilisation
+            )!.TargetUtilization
         );
         Assert.Contains(
             "does not scale on CPU",
-            Scaling("  triggers: [{ type: rabbitmq, metadata: { value: '60' } }]", "ScaledObject")!.UnknownReason,
+            ReadScaling("  triggers: [{ type: rabbitmq, metadata: { value: '60' } }]", "ScaledObject")!.UnknownReason,
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void Which_of_two_definitions_is_deployed_is_not_known()
+    public void It_is_unknown_which_of_two_definitions_is_deployed()
     {
         string Scaler(int target) =>
             $"""
@@ -116,19 +122,19 @@ public sealed class ResourceTests
 
         Assert.Contains(
             "defined 2 times",
-            KubernetesText.ReadWorkload(KubernetesText.Deployment(), Scaler(50), Scaler(90)).Scaling!.UnknownReason,
+            KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(), Scaler(50), Scaler(90)).Scaling!.UnknownReason,
             StringComparison.Ordinal
         );
         Assert.Contains(
             "defined 2 times",
             KubernetesText
-                .ReadWorkload(KubernetesText.Deployment(), KubernetesText.Deployment(), Scaler(50))
+                .ReadWorkload(KubernetesText.CreateDeployment(), KubernetesText.CreateDeployment(), Scaler(50))
                 .Scaling!.UnknownReason,
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void Without_an_autoscaler_there_is_no_target() =>
-        Assert.Null(KubernetesText.ReadWorkload(KubernetesText.Deployment()).Scaling);
+    public void A_workload_without_an_autoscaler_has_no_target_utilization() =>
+        Assert.Null(KubernetesText.ReadWorkload(KubernetesText.CreateDeployment()).Scaling);
 }

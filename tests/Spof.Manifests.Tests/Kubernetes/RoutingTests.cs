@@ -28,7 +28,7 @@ public sealed class RoutingTests
         spec: { controller: k8s.io/ingress-nginx }
         """;
 
-    private static string Ingress(string spec, string annotations = "{ }") =>
+    private static string CreateIngress(string spec, string annotations = "{ }") =>
         $"""
             apiVersion: networking.k8s.io/v1
             kind: Ingress
@@ -37,7 +37,7 @@ public sealed class RoutingTests
             {spec}
             """;
 
-    private static string Rule(
+    private static string CreateRule(
         string path,
         string backend = "{ service: { name: orders, port: { number: 80 } } }",
         string host = ""
@@ -47,11 +47,11 @@ public sealed class RoutingTests
     public void Each_path_is_a_public_route_to_a_Service()
     {
         var target = KubernetesText.Read(
-            Ingress(
+            CreateIngress(
                 "  rules:\n"
-                    + Rule("/orders", host: "shop.test")
+                    + CreateRule("/orders", host: "shop.test")
                     + "\n"
-                    + Rule("/cart", "{ service: { name: cart, port: { name: http } } }", "shop.test")
+                    + CreateRule("/cart", "{ service: { name: cart, port: { name: http } } }", "shop.test")
             )
         );
 
@@ -59,15 +59,17 @@ public sealed class RoutingTests
         var orders = target.Routes[1];
         Assert.Equal(("shop.test", "/orders", true), (orders.Host, orders.Path, orders.IsPublic));
         Assert.Equal((new EndpointAddress("orders", 80), "shop"), (orders.Backends[0].Address, orders.Backends[0].Scope));
-        Assert.Null(orders.ViaWorkloadId);
+        Assert.Null(orders.ProxyWorkloadId);
         Assert.Equal(target.Routes.Select(r => r.Id), target.Exposures.Select(e => e.TargetId));
         Assert.All(target.Exposures, e => Assert.Equal(e.TargetId, e.Id));
     }
 
     [Fact]
-    public void Several_hosts_stand_in_the_ids()
+    public void Route_ids_include_the_host_if_there_are_several_hosts()
     {
-        var target = KubernetesText.Read(Ingress("  rules:\n" + Rule("/", host: "a.test") + "\n" + Rule("/", host: "b.test")));
+        var target = KubernetesText.Read(
+            CreateIngress("  rules:\n" + CreateRule("/", host: "a.test") + "\n" + CreateRule("/", host: "b.test"))
+        );
 
         Assert.Equal(["k8s:shop/Ingress/shop#a.test/", "k8s:shop/Ingress/shop#b.test/"], target.Routes.Select(r => r.Id));
     }
@@ -79,7 +81,7 @@ public sealed class RoutingTests
     {
         var target = KubernetesText.Read(
             Service,
-            Ingress("  rules:\n" + Rule("/", "{ serviceName: orders, servicePort: http }"))
+            CreateIngress("  rules:\n" + CreateRule("/", "{ serviceName: orders, servicePort: http }"))
                 .Replace("networking.k8s.io/v1", version, StringComparison.Ordinal)
         );
 
@@ -88,29 +90,33 @@ public sealed class RoutingTests
     }
 
     [Fact]
-    public void A_default_backend_alone_is_the_route_of_everything()
+    public void A_default_backend_without_rules_is_a_catch_all_route()
     {
         var route = Assert.Single(
-            KubernetesText.Read(Ingress("  defaultBackend: { service: { name: web, port: { number: 80 } } }")).Routes
+            KubernetesText.Read(CreateIngress("  defaultBackend: { service: { name: web, port: { number: 80 } } }")).Routes
         );
 
         Assert.Equal(("k8s:shop/Ingress/shop#/", (string?)null), (route.Id, route.Path));
     }
 
     [Fact]
-    public void A_default_backend_beside_rules_is_one_more_route() =>
+    public void A_default_backend_with_rules_is_an_additional_route() =>
         Assert.Equal(
             ["k8s:shop/Ingress/shop#*", "k8s:shop/Ingress/shop#/"],
             KubernetesText
-                .Read(Ingress("  defaultBackend: { service: { name: web, port: { number: 80 } } }\n  rules:\n" + Rule("/")))
+                .Read(
+                    CreateIngress(
+                        "  defaultBackend: { service: { name: web, port: { number: 80 } } }\n  rules:\n" + CreateRule("/")
+                    )
+                )
                 .Routes.Select(r => r.Id)
         );
 
     [Fact]
-    public void A_backend_that_is_no_Service_is_a_gap()
+    public void A_backend_that_is_not_a_Service_is_a_gap()
     {
         var model = KubernetesText.ReadAll(
-            Ingress("  rules:\n" + Rule("/", "{ resource: { kind: StorageBucket, name: static } }"))
+            CreateIngress("  rules:\n" + CreateRule("/", "{ resource: { kind: StorageBucket, name: static } }"))
         );
 
         Assert.Empty(model.Targets);
@@ -118,31 +124,35 @@ public sealed class RoutingTests
     }
 
     [Fact]
-    public void An_Ingress_class_leads_to_the_declared_controller()
+    public void An_Ingress_class_resolves_to_the_declared_controller()
     {
-        var target = KubernetesText.Read(NginxController, NginxClass, Ingress("  ingressClassName: web\n  rules:\n" + Rule("/")));
+        var target = KubernetesText.Read(
+            NginxController,
+            NginxClass,
+            CreateIngress("  ingressClassName: web\n  rules:\n" + CreateRule("/"))
+        );
 
-        Assert.Equal("k8s:ingress-nginx/Deployment/ingress-nginx-controller", target.Routes[0].ViaWorkloadId);
+        Assert.Equal("k8s:ingress-nginx/Deployment/ingress-nginx-controller", target.Routes[0].ProxyWorkloadId);
     }
 
     [Theory]
     [InlineData("{ kubernetes.io/ingress.class: nginx }", "  rules:")]
     [InlineData("{ }", "  ingressClassName: nginx\n  rules:")]
-    public void A_well_known_class_leads_to_the_controller_by_its_label(string annotations, string spec)
+    public void A_well_known_class_resolves_to_the_controller_by_its_label(string annotations, string spec)
     {
         var target = KubernetesText.Read(
             NginxController.Replace("--controller-class", "--x", StringComparison.Ordinal),
-            Ingress(spec + "\n" + Rule("/"), annotations)
+            CreateIngress(spec + "\n" + CreateRule("/"), annotations)
         );
 
-        Assert.NotNull(target.Routes[0].ViaWorkloadId);
+        Assert.NotNull(target.Routes[0].ProxyWorkloadId);
     }
 
     [Theory]
     [InlineData("traefik", "traefik:v3", "{ app.kubernetes.io/name: traefik }")]
     [InlineData("haproxy", "haproxytech/kubernetes-ingress:3.0", "{ run: haproxy-ingress }")]
     [InlineData("kong", "kong:3.6", "{ app: ingress-kong }")]
-    public void Other_well_known_controllers_are_known_by_label_or_image(string className, string image, string labels)
+    public void Other_well_known_controllers_are_recognized_by_label_or_image(string className, string image, string labels)
     {
         var controller =
             $"apiVersion: apps/v1\nkind: Deployment\nmetadata: {{ name: edge }}\nspec: {{ template: {{ metadata: {{ labels: {labels} }}, spec: {{ containers: [ {{ name: c, image: '{image}' }} ] }} }} }}\n";
@@ -150,22 +160,22 @@ public sealed class RoutingTests
         Assert.Equal(
             "k8s:default/Deployment/edge",
             KubernetesText
-                .Read(controller, Ingress($"  ingressClassName: {className}\n  rules:\n" + Rule("/")))
+                .Read(controller, CreateIngress($"  ingressClassName: {className}\n  rules:\n" + CreateRule("/")))
                 .Routes[0]
-                .ViaWorkloadId
+                .ProxyWorkloadId
         );
     }
 
     [Fact]
-    public void A_workload_that_is_only_named_like_a_controller_is_none() =>
+    public void A_workload_is_not_recognized_as_a_controller_by_its_name_alone() =>
         Assert.Null(
             KubernetesText
                 .Read(
-                    KubernetesText.Deployment("traefik-docs", image: "shop/traefik-docs:1"),
-                    Ingress("  ingressClassName: traefik\n  rules:\n" + Rule("/"))
+                    KubernetesText.CreateDeployment("traefik-docs", image: "shop/traefik-docs:1"),
+                    CreateIngress("  ingressClassName: traefik\n  rules:\n" + CreateRule("/"))
                 )
                 .Routes[0]
-                .ViaWorkloadId
+                .ProxyWorkloadId
         );
 
     [Fact]
@@ -178,35 +188,43 @@ public sealed class RoutingTests
         );
 
         Assert.NotNull(
-            KubernetesText.Read(NginxController, defaultClass, Ingress("  rules:\n" + Rule("/"))).Routes[0].ViaWorkloadId
+            KubernetesText
+                .Read(NginxController, defaultClass, CreateIngress("  rules:\n" + CreateRule("/")))
+                .Routes[0]
+                .ProxyWorkloadId
         );
-        Assert.Null(KubernetesText.Read(NginxController, NginxClass, Ingress("  rules:\n" + Rule("/"))).Routes[0].ViaWorkloadId);
+        Assert.Null(
+            KubernetesText
+                .Read(NginxController, NginxClass, CreateIngress("  rules:\n" + CreateRule("/")))
+                .Routes[0]
+                .ProxyWorkloadId
+        );
     }
 
     [Fact]
-    public void Another_class_does_not_lead_to_the_controller() =>
+    public void Another_class_does_not_resolve_to_the_controller() =>
         Assert.Null(
             KubernetesText
-                .Read(NginxController, NginxClass, Ingress("  ingressClassName: traefik\n  rules:\n" + Rule("/")))
+                .Read(NginxController, NginxClass, CreateIngress("  ingressClassName: traefik\n  rules:\n" + CreateRule("/")))
                 .Routes[0]
-                .ViaWorkloadId
+                .ProxyWorkloadId
         );
 
     [Fact]
-    public void Two_possible_controllers_leave_it_open()
+    public void The_controller_is_unknown_if_there_are_two_candidates()
     {
         var second = NginxController.Replace("name: ingress-nginx-controller", "name: second", StringComparison.Ordinal);
 
         Assert.Null(
             KubernetesText
-                .Read(NginxController, second, NginxClass, Ingress("  ingressClassName: web\n  rules:\n" + Rule("/")))
+                .Read(NginxController, second, NginxClass, CreateIngress("  ingressClassName: web\n  rules:\n" + CreateRule("/")))
                 .Routes[0]
-                .ViaWorkloadId
+                .ProxyWorkloadId
         );
     }
 
     [Fact]
-    public void A_gateway_route_has_weighted_backends_of_which_zero_takes_nothing()
+    public void A_gateway_route_has_weighted_backends_and_weight_zero_receives_no_traffic()
     {
         var target = KubernetesText.Read(
             """
@@ -262,10 +280,10 @@ public sealed class RoutingTests
     [Theory]
     [InlineData("true", 0)]
     [InlineData("false", 1)]
-    public void A_canary_Ingress_is_no_route_of_its_own_and_is_listed(string canary, int routes)
+    public void A_canary_Ingress_is_listed_and_is_not_a_separate_route(string canary, int routes)
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(),
+            KubernetesText.CreateDeployment(),
             $$"""
             apiVersion: networking.k8s.io/v1
             kind: Ingress

@@ -4,7 +4,7 @@ namespace Spof.Manifests.Tests.Kubernetes;
 
 public sealed class ServiceTests
 {
-    private static string Service(string spec, string name = "orders", string ns = "shop") =>
+    private static string CreateService(string spec, string name = "orders", string ns = "shop") =>
         $"""
             apiVersion: v1
             kind: Service
@@ -14,12 +14,12 @@ public sealed class ServiceTests
             """;
 
     [Fact]
-    public void A_Service_answers_with_the_workloads_that_carry_its_labels()
+    public void A_Service_resolves_to_the_workloads_that_match_its_selector()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(),
-            KubernetesText.Deployment("payments"),
-            Service("  selector: { app: orders }\n  ports: [ { port: 80, targetPort: 8080 } ]")
+            KubernetesText.CreateDeployment(),
+            KubernetesText.CreateDeployment("payments"),
+            CreateService("  selector: { app: orders }\n  ports: [ { port: 80, targetPort: 8080 } ]")
         );
 
         var name = Assert.Single(target.Names);
@@ -32,26 +32,32 @@ public sealed class ServiceTests
     }
 
     [Fact]
-    public void A_second_Deployment_stands_behind_a_Service_only_if_it_selects_it()
+    public void A_second_Deployment_backs_a_Service_only_if_the_Service_selects_it()
     {
         var blue = KubernetesText
-            .Deployment("orders-blue")
+            .CreateDeployment("orders-blue")
             .Replace("app: orders-blue", "app: orders, color: blue", StringComparison.Ordinal);
         var green = KubernetesText
-            .Deployment("orders-green")
+            .CreateDeployment("orders-green")
             .Replace("app: orders-green", "app: orders, color: green", StringComparison.Ordinal);
 
-        Assert.Equal(2, KubernetesText.Read(blue, green, Service("  selector: { app: orders }")).Names[0].WorkloadIds.Length);
+        Assert.Equal(
+            2,
+            KubernetesText.Read(blue, green, CreateService("  selector: { app: orders }")).Names[0].WorkloadIds.Length
+        );
         Assert.Equal(
             ["k8s:shop/Deployment/orders-blue"],
-            KubernetesText.Read(blue, green, Service("  selector: { app: orders, color: blue }")).Names[0].WorkloadIds
+            KubernetesText.Read(blue, green, CreateService("  selector: { app: orders, color: blue }")).Names[0].WorkloadIds
         );
     }
 
     [Fact]
     public void Labels_in_another_namespace_do_not_count()
     {
-        var target = KubernetesText.Read(KubernetesText.Deployment(), Service("  selector: { app: orders }", ns: "other"));
+        var target = KubernetesText.Read(
+            KubernetesText.CreateDeployment(),
+            CreateService("  selector: { app: orders }", ns: "other")
+        );
 
         Assert.Empty(target.Names[0].WorkloadIds);
         Assert.Contains("no workload", Assert.Single(target.Unknowns).Reason, StringComparison.Ordinal);
@@ -61,8 +67,8 @@ public sealed class ServiceTests
     public void A_named_target_port_is_looked_up_in_the_container()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(container: "        ports: [ { name: http, containerPort: 8080 } ]"),
-            Service(
+            KubernetesText.CreateDeployment(container: "        ports: [ { name: http, containerPort: 8080 } ]"),
+            CreateService(
                 "  selector: { app: orders }\n  ports: [ { name: web, port: 80, targetPort: http }, { port: 81, targetPort: other }, { port: 82 } ]"
             )
         );
@@ -78,33 +84,35 @@ public sealed class ServiceTests
     [InlineData("targetPort: 8080", "k8s:shop/Deployment/copy k8s:shop/Deployment/orders")]
     [InlineData("name: http", "k8s:shop/Deployment/copy k8s:shop/Deployment/orders")]
     [InlineData("targetPort: grpc", "k8s:shop/Deployment/copy k8s:shop/Deployment/orders")]
-    public void A_pod_without_the_named_port_does_not_stand_behind_the_Service(string port, string expected)
+    public void A_pod_without_the_named_port_does_not_back_the_Service(string port, string expected)
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(container: "        ports: [ { name: http, containerPort: 8080 } ]"),
+            KubernetesText.CreateDeployment(container: "        ports: [ { name: http, containerPort: 8080 } ]"),
             KubernetesText
-                .Deployment(name: "copy")
+                .CreateDeployment(name: "copy")
                 .Replace("labels: { app: copy }", "labels: { app: orders }", StringComparison.Ordinal),
-            Service($"  selector: {"{"} app: orders {"}"}\n  ports: [ {"{"} port: 80, {port} {"}"} ]")
+            CreateService($"  selector: {"{"} app: orders {"}"}\n  ports: [ {"{"} port: 80, {port} {"}"} ]")
         );
 
         Assert.Equal(expected.Split(' '), target.Names[0].WorkloadIds.Order(StringComparer.Ordinal));
     }
 
     [Fact]
-    public void An_external_name_stands_for_a_host()
+    public void An_ExternalName_resolves_to_a_host()
     {
-        var name = Assert.Single(KubernetesText.Read(Service("  type: ExternalName\n  externalName: DB.example.com.")).Names);
+        var name = Assert.Single(
+            KubernetesText.Read(CreateService("  type: ExternalName\n  externalName: DB.example.com.")).Names
+        );
 
-        Assert.Equal("db.example.com", name.External?.Host);
+        Assert.Equal("db.example.com", name.ExternalAddress?.Host);
         Assert.Empty(name.WorkloadIds);
     }
 
     [Fact]
-    public void Manual_Endpoints_stand_for_a_host()
+    public void Manual_Endpoints_resolve_to_a_host()
     {
         var target = KubernetesText.Read(
-            Service("  ports: [ { port: 5432 } ]", name: "db"),
+            CreateService("  ports: [ { port: 5432 } ]", name: "db"),
             """
             apiVersion: v1
             kind: Endpoints
@@ -113,15 +121,15 @@ public sealed class ServiceTests
             """
         );
 
-        Assert.Equal(new EndpointAddress("10.0.0.7", 5432), target.Names[0].External);
+        Assert.Equal(new EndpointAddress("10.0.0.7", 5432), target.Names[0].ExternalAddress);
         Assert.Empty(target.Unknowns);
     }
 
     [Fact]
-    public void Endpoint_slices_stand_for_a_host_and_several_addresses_are_told()
+    public void Endpoint_slices_resolve_to_a_host_and_multiple_addresses_are_reported()
     {
         var target = KubernetesText.Read(
-            Service("  ports: [ { port: 5432 } ]", name: "db"),
+            CreateService("  ports: [ { port: 5432 } ]", name: "db"),
             """
             apiVersion: discovery.k8s.io/v1
             kind: EndpointSlice
@@ -131,7 +139,7 @@ public sealed class ServiceTests
             """
         );
 
-        Assert.Equal(new EndpointAddress("10.0.0.7", 5433), target.Names[0].External);
+        Assert.Equal(new EndpointAddress("10.0.0.7", 5433), target.Names[0].ExternalAddress);
         Assert.Contains("2 addresses", Assert.Single(target.Unknowns).Reason, StringComparison.Ordinal);
     }
 
@@ -140,8 +148,8 @@ public sealed class ServiceTests
     {
         var exposures = KubernetesText
             .Read(
-                KubernetesText.Deployment(),
-                Service("  type: LoadBalancer\n  selector: { app: orders }\n  ports: [ { port: 80 }, { port: 443 } ]")
+                KubernetesText.CreateDeployment(),
+                CreateService("  type: LoadBalancer\n  selector: { app: orders }\n  ports: [ { port: 80 }, { port: 443 } ]")
             )
             .Exposures;
 
@@ -158,19 +166,21 @@ public sealed class ServiceTests
     public void Load_balancers_and_node_ports_are_exposed(string spec, ExposureKind kind, int? port)
     {
         var exposure = Assert.Single(
-            KubernetesText.Read(KubernetesText.Deployment(), Service(spec + "\n  selector: { app: orders }")).Exposures
+            KubernetesText
+                .Read(KubernetesText.CreateDeployment(), CreateService(spec + "\n  selector: { app: orders }"))
+                .Exposures
         );
 
         Assert.Equal((kind, port, "k8s:shop/Service/orders"), (exposure.Kind, exposure.Port, exposure.TargetId));
     }
 
     [Fact]
-    public void A_Service_defined_twice_is_one_and_a_variant_that_opens_it_counts()
+    public void Duplicate_Service_definitions_are_merged_and_are_public_if_one_variant_is()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(),
-            Service("  selector: { app: orders }\n  ports: [ { port: 80 } ]"),
-            Service("  type: NodePort\n  selector: { app: orders }")
+            KubernetesText.CreateDeployment(),
+            CreateService("  selector: { app: orders }\n  ports: [ { port: 80 } ]"),
+            CreateService("  type: NodePort\n  selector: { app: orders }")
         );
 
         Assert.Single(target.Names);
@@ -178,20 +188,23 @@ public sealed class ServiceTests
     }
 
     [Fact]
-    public void The_Services_of_a_Patroni_cluster_lead_to_it_although_labels_are_set_at_run_time()
+    public void Patroni_Services_resolve_to_the_cluster_although_labels_are_set_at_run_time()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 "db",
                 kind: "StatefulSet",
                 spec: "  replicas: 3",
                 container: "        env: [ { name: PATRONI_SCOPE, value: main } ]"
             ),
-            Service("  ports: [ { port: 5432 } ]", name: "main"),
-            Service("  selector: { app: db, role: replica }", name: "main-repl")
+            CreateService("  ports: [ { port: 5432 } ]", name: "main"),
+            CreateService("  selector: { app: db, role: replica }", name: "main-repl")
         );
 
-        Assert.Equal([("main", Access.Both), ("main-repl", Access.Read)], target.Names.Select(n => (n.Name, n.Serves)));
+        Assert.Equal(
+            [("main", AccessModes.Both), ("main-repl", AccessModes.Read)],
+            target.Names.Select(n => (n.Name, n.ServedAccess))
+        );
         Assert.All(target.Names, n => Assert.Equal(["k8s:shop/StatefulSet/db"], n.WorkloadIds));
     }
 
@@ -199,7 +212,7 @@ public sealed class ServiceTests
     public void A_role_label_without_Patroni_is_an_ordinary_label() =>
         Assert.Empty(
             KubernetesText
-                .Read(KubernetesText.Deployment(), Service("  selector: { app: orders, role: replica }"))
+                .Read(KubernetesText.CreateDeployment(), CreateService("  selector: { app: orders, role: replica }"))
                 .Names[0]
                 .WorkloadIds
         );
@@ -209,9 +222,9 @@ public sealed class ServiceTests
     [InlineData("{ containerPort: 8080, hostPort: 80, hostIP: 127.0.0.1 }", null)]
     [InlineData("{ containerPort: 9100, hostPort: 9100, name: metrics }", null)]
     [InlineData("{ containerPort: 8080 }", null)]
-    public void A_port_of_the_node_is_an_entry_from_outside(string port, string? exposure)
+    public void A_host_port_is_an_external_exposure(string port, string? exposure)
     {
-        var target = KubernetesText.Read(KubernetesText.Deployment(container: $"        ports: [ {port} ]"));
+        var target = KubernetesText.Read(KubernetesText.CreateDeployment(container: $"        ports: [ {port} ]"));
 
         Assert.Equal(exposure, target.Exposures.IsEmpty ? null : $"{target.Exposures[0].Id} {target.Exposures[0].Port}");
     }

@@ -4,7 +4,7 @@ namespace Spof.Manifests.Tests.Kubernetes;
 
 public sealed class SiblingSystemsTests
 {
-    private static string Deployment(string name, int replicas = 1) =>
+    private static string CreateDeployment(string name, int replicas = 1) =>
         $$"""
             apiVersion: apps/v1
             kind: Deployment
@@ -19,14 +19,14 @@ public sealed class SiblingSystemsTests
     }
 
     [Fact]
-    public void Systems_side_by_side_that_define_the_same_workload_are_targets_of_their_own() =>
+    public void Sibling_systems_that_define_the_same_workload_are_separate_targets() =>
         Assert.Equal(
             [("k8s", "agent"), ("k8s:src/blog", "db"), ("k8s:src/shop", "db orders")],
             Read(
-                ("src/shop/k8s/db.yaml", Deployment("db")),
-                ("src/shop/k8s/orders.yaml", Deployment("orders")),
-                ("src/blog/k8s/db.yaml", Deployment("db", 3)),
-                ("ops/agent.yaml", Deployment("agent"))
+                ("src/shop/k8s/db.yaml", CreateDeployment("db")),
+                ("src/shop/k8s/orders.yaml", CreateDeployment("orders")),
+                ("src/blog/k8s/db.yaml", CreateDeployment("db", 3)),
+                ("ops/agent.yaml", CreateDeployment("agent"))
             )
         );
 
@@ -36,5 +36,5 @@ public sealed class SiblingSystemsTests
     [InlineData("k8s/all.yaml", "k8s/parts/db.yaml", "db", "db")]
     [InlineData("shop/k8s/db.yaml", "blog/deploy/db.yaml", "db", "db")]
     public void Other_folders_stay_one_target(string one, string other, string first, string second) =>
-        Assert.Equal("k8s", Assert.Single(Read((one, Deployment(first)), (other, Deployment(second)))).Target);
+        Assert.Equal("k8s", Assert.Single(Read((one, CreateDeployment(first)), (other, CreateDeployment(second)))).Target);
 }

@@ -4,7 +4,7 @@ namespace Spof.Manifests.Tests.Kubernetes;
 
 public sealed class StoreTests
 {
-    private static string Resource(string apiVersion, string kind, string spec) =>
+    private static string CreateResource(string apiVersion, string kind, string spec) =>
         $"""
             apiVersion: {apiVersion}
             kind: {kind}
@@ -12,34 +12,34 @@ public sealed class StoreTests
             spec: {spec}
             """;
 
-    private static WorkloadDeclaration Stateful(
+    private static WorkloadDeclaration ReadStatefulWorkload(
         string container,
         string image,
         string kind = "StatefulSet",
         string name = "db"
     ) =>
         KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(name, kind: kind, spec: "  replicas: 3", container: container, image: image)
+            KubernetesText.CreateDeployment(name, kind: kind, spec: "  replicas: 3", container: container, image: image)
         );
 
     [Fact]
     public void A_CloudNativePG_cluster_is_a_database_with_writer_and_reader_names()
     {
-        var target = KubernetesText.Read(Resource("postgresql.cnpg.io/v1", "Cluster", "{ instances: 3 }"));
+        var target = KubernetesText.Read(CreateResource("postgresql.cnpg.io/v1", "Cluster", "{ instances: 3 }"));
 
         var workload = Assert.Single(target.Workloads);
         Assert.Equal(
             ("k8s:shop/Cluster/main", ComponentKind.Database, "PostgreSQL"),
             (workload.Id, workload.Kind, workload.Technology)
         );
-        Assert.Equal((Count.Exactly(3), "instances: 3"), (workload.Instances, workload.InstancesAt.Text));
+        Assert.Equal((Count.FromExact(3), "instances: 3"), (workload.Instances, workload.InstancesAt.Text));
         Assert.Equal(
             (ReplicationStyle.PrimaryReplica, FailoverKind.Automatic),
             (workload.Replication?.Style, workload.Replication?.Failover.Kind)
         );
         Assert.Equal(
-            [("main-r", Access.Read), ("main-ro", Access.Read), ("main-rw", Access.Both)],
-            target.Names.Select(n => (n.Name, n.Serves))
+            [("main-r", AccessModes.Read), ("main-ro", AccessModes.Read), ("main-rw", AccessModes.Both)],
+            target.Names.Select(n => (n.Name, n.ServedAccess))
         );
         Assert.Contains("main-rw.shop.svc.cluster.local", target.Names[2].OtherNames);
         Assert.All(target.Names, n => Assert.Equal([workload.Id], n.WorkloadIds));
@@ -58,20 +58,20 @@ public sealed class StoreTests
     ) =>
         Assert.Equal(
             standbys,
-            KubernetesText.ReadWorkload(Resource("postgresql.cnpg.io/v1", "Cluster", spec)).Replication!.SynchronousStandbys
+            KubernetesText.ReadWorkload(CreateResource("postgresql.cnpg.io/v1", "Cluster", spec)).Replication!.SynchronousStandbys
         );
 
     [Theory]
-    [InlineData("{ instances: 3 }", DomainKind.Host, false)]
+    [InlineData("{ instances: 3 }", FailureDomainKind.Host, false)]
     [InlineData(
         "{ instances: 3, affinity: { podAntiAffinityType: required, topologyKey: topology.kubernetes.io/zone } }",
-        DomainKind.Zone,
+        FailureDomainKind.Zone,
         true
     )]
-    public void CloudNativePG_prefers_separate_hosts_unless_told_otherwise(string spec, DomainKind kind, bool isHard)
+    public void CloudNativePG_prefers_separate_hosts_by_default(string spec, FailureDomainKind kind, bool isHard)
     {
         var spread = Assert.Single(
-            KubernetesText.ReadWorkload(Resource("postgresql.cnpg.io/v1", "Cluster", spec)).Placement.Spread
+            KubernetesText.ReadWorkload(CreateResource("postgresql.cnpg.io/v1", "Cluster", spec)).Placement.Spread
         );
 
         Assert.Equal((kind, isHard), (spread.Kind, spread.IsHard));
@@ -81,28 +81,34 @@ public sealed class StoreTests
     public void CloudNativePG_without_anti_affinity_spreads_nothing() =>
         Assert.Empty(
             KubernetesText
-                .ReadWorkload(Resource("postgresql.cnpg.io/v1", "Cluster", "{ affinity: { enablePodAntiAffinity: false } }"))
+                .ReadWorkload(
+                    CreateResource("postgresql.cnpg.io/v1", "Cluster", "{ affinity: { enablePodAntiAffinity: false } }")
+                )
                 .Placement.Spread
         );
 
     [Theory]
-    [InlineData("cnpg.io/cluster: main, role: primary", 1, Access.Both)]
-    [InlineData("cnpg.io/cluster: main, role: replica", 1, Access.Read)]
-    [InlineData("cnpg.io/cluster: other", 0, Access.Both)]
-    public void A_Service_that_selects_the_pods_of_an_operator_leads_to_its_resource(string selector, int found, Access serves)
+    [InlineData("cnpg.io/cluster: main, role: primary", 1, AccessModes.Both)]
+    [InlineData("cnpg.io/cluster: main, role: replica", 1, AccessModes.Read)]
+    [InlineData("cnpg.io/cluster: other", 0, AccessModes.Both)]
+    public void A_Service_that_selects_operator_pods_resolves_to_the_custom_resource(
+        string selector,
+        int found,
+        AccessModes serves
+    )
     {
         var target = KubernetesText.Read(
-            Resource("postgresql.cnpg.io/v1", "Cluster", "{ instances: 3 }"),
+            CreateResource("postgresql.cnpg.io/v1", "Cluster", "{ instances: 3 }"),
             $"apiVersion: v1\nkind: Service\nmetadata: {{ name: own, namespace: shop }}\nspec: {{ selector: {{ {selector} }} }}\n"
         );
 
         var name = target.Names.Single(n => n.Name == "own");
-        Assert.Equal((found, serves), (name.WorkloadIds.Length, name.Serves));
+        Assert.Equal((found, serves), (name.WorkloadIds.Length, name.ServedAccess));
     }
 
     [Fact]
-    public void A_Cluster_of_another_group_is_no_database() =>
-        Assert.Empty(KubernetesText.ReadAll(Resource("cluster.x-k8s.io/v1beta1", "Cluster", "{ instances: 3 }")).Targets);
+    public void A_Cluster_of_another_API_group_is_not_a_database() =>
+        Assert.Empty(KubernetesText.ReadAll(CreateResource("cluster.x-k8s.io/v1beta1", "Cluster", "{ instances: 3 }")).Targets);
 
     [Theory]
     [InlineData("acid.zalan.do/v1", "postgresql", "{ numberOfInstances: 2 }", 2, ReplicationStyle.PrimaryReplica, "main")]
@@ -134,7 +140,7 @@ public sealed class StoreTests
         ReplicationStyle.Quorum,
         "main-es-http"
     )]
-    public void Operator_resources_are_known(
+    public void Operator_resources_are_recognized(
         string apiVersion,
         string kind,
         string spec,
@@ -143,34 +149,38 @@ public sealed class StoreTests
         string name
     )
     {
-        var target = KubernetesText.Read(Resource(apiVersion, kind, spec));
+        var target = KubernetesText.Read(CreateResource(apiVersion, kind, spec));
 
         var workload = Assert.Single(target.Workloads);
-        Assert.Equal((Count.Exactly(instances), style), (workload.Instances, workload.Replication?.Style));
+        Assert.Equal((Count.FromExact(instances), style), (workload.Instances, workload.Replication?.Style));
         Assert.Contains(target.Names, n => n.Name == name && n.WorkloadIds is [var id] && id == workload.Id);
     }
 
     [Fact]
-    public void Instances_of_an_operator_resource_that_are_no_number_are_unknown() =>
+    public void A_non_numeric_instance_count_of_an_operator_resource_is_unknown() =>
         Assert.True(
-            KubernetesText.ReadWorkload(Resource("postgresql.cnpg.io/v1", "Cluster", "{ instances: some }")).Instances.IsUnknown
+            KubernetesText
+                .ReadWorkload(CreateResource("postgresql.cnpg.io/v1", "Cluster", "{ instances: some }"))
+                .Instances.IsUnknown
         );
 
     [Fact]
     public void A_RedisFailover_is_a_cache_watched_by_sentinels()
     {
-        var target = KubernetesText.Read(Resource("databases.spotahome.com/v1", "RedisFailover", "{ redis: { replicas: 2 } }"));
+        var target = KubernetesText.Read(
+            CreateResource("databases.spotahome.com/v1", "RedisFailover", "{ redis: { replicas: 2 } }")
+        );
 
         Assert.Equal(
             [("k8s:shop/RedisFailover/main", 2), ("k8s:shop/RedisFailover/main#sentinel", 3)],
             target.Workloads.Select(w => (w.Id, w.Instances.Min!.Value))
         );
         Assert.Equal(["k8s:shop/RedisFailover/main#sentinel"], target.Workloads[0].Replication?.CoordinatorHosts);
-        Assert.Contains(target.Names, n => n.Name == "rfrs-main" && n.Serves == Access.Read);
+        Assert.Contains(target.Names, n => n.Name == "rfrs-main" && n.ServedAccess == AccessModes.Read);
     }
 
     [Fact]
-    public void Kafka_counts_its_node_pools_and_has_ZooKeeper_only_where_stated()
+    public void Kafka_counts_its_node_pools_and_has_ZooKeeper_only_if_declared()
     {
         const string Pool = """
             apiVersion: kafka.strimzi.io/v1beta2
@@ -181,12 +191,14 @@ public sealed class StoreTests
 
         Assert.Equal(
             3,
-            KubernetesText.ReadWorkload(Resource("kafka.strimzi.io/v1beta2", "Kafka", "{ kafka: { } }"), Pool).Instances.Min
+            KubernetesText.ReadWorkload(CreateResource("kafka.strimzi.io/v1beta2", "Kafka", "{ kafka: { } }"), Pool).Instances.Min
         );
         Assert.Equal(
             ["k8s:shop/Kafka/main", "k8s:shop/Kafka/main#zookeeper"],
             KubernetesText
-                .Read(Resource("kafka.strimzi.io/v1beta2", "Kafka", "{ kafka: { replicas: 3 }, zookeeper: { replicas: 3 } }"))
+                .Read(
+                    CreateResource("kafka.strimzi.io/v1beta2", "Kafka", "{ kafka: { replicas: 3 }, zookeeper: { replicas: 3 } }")
+                )
                 .Workloads.Select(w => w.Id)
         );
     }
@@ -206,7 +218,7 @@ public sealed class StoreTests
         ReplicationStyle style
     )
     {
-        var workload = Stateful($"        env: [ {{ name: {variable}, value: \"{value}\" }} ]", image);
+        var workload = ReadStatefulWorkload($"        env: [ {{ name: {variable}, value: \"{value}\" }} ]", image);
 
         Assert.Equal(style, workload.Replication?.Style);
         Assert.Equal([workload.Id], workload.Replication!.Members);
@@ -218,13 +230,13 @@ public sealed class StoreTests
     [InlineData("        args: [ '--initial-cluster=a=http://a:2380' ]", "etcd")]
     [InlineData("        command: [ sh, -c, 'exec /cockroach/cockroach start --join=db-0.db' ]", "cockroachdb/cockroach:v23")]
     public void Clustering_options_are_evidence_of_replication(string container, string image) =>
-        Assert.NotNull(Stateful(container, image).Replication);
+        Assert.NotNull(ReadStatefulWorkload(container, image).Replication);
 
     [Fact]
     public void A_mounted_rabbitmq_configuration_with_peer_discovery_is_evidence()
     {
         var workload = KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 "mq",
                 kind: "StatefulSet",
                 image: "rabbitmq:3",
@@ -246,13 +258,13 @@ public sealed class StoreTests
     [InlineData("        env: [ { name: REDIS_SENTINEL_HOST, value: sentinel } ]", "shop/orders:1")]
     [InlineData("        args: [ --initial-cluster-state=new ]", "etcd")]
     [InlineData("        args: [ --join, x ]", "shop/orders:1")]
-    public void Other_variables_and_clients_are_no_evidence(string container, string image) =>
-        Assert.Null(Stateful(container, image).Replication);
+    public void Other_variables_and_clients_are_not_evidence_of_replication(string container, string image) =>
+        Assert.Null(ReadStatefulWorkload(container, image).Replication);
 
     [Fact]
-    public void Patroni_names_its_cluster_and_its_coordinators()
+    public void The_cluster_name_and_coordinators_of_Patroni_are_read()
     {
-        var replication = Stateful(
+        var replication = ReadStatefulWorkload(
             "        env: [ { name: PATRONI_SCOPE, value: main }, { name: PATRONI_ETCD3_HOSTS, value: \"'etcd-0.etcd:2379','etcd-1.etcd:2379'\" } ]",
             "patroni"
         ).Replication!;
@@ -262,7 +274,7 @@ public sealed class StoreTests
     }
 
     [Fact]
-    public void Three_Services_that_name_each_other_are_one_etcd()
+    public void Three_Services_that_reference_each_other_are_one_etcd_cluster()
     {
         const string All = "a=http://etcd-a:2380,b=http://etcd-b.shop.svc:2380,c=http://etcd-c:2380";
         string[] files =
@@ -270,7 +282,7 @@ public sealed class StoreTests
             .. from letter in (string[])["a", "b", "c"]
             from file in (string[])
                 [
-                    KubernetesText.Deployment(
+                    KubernetesText.CreateDeployment(
                         "etcd-" + letter,
                         spec: "  replicas: 1",
                         image: "etcd",

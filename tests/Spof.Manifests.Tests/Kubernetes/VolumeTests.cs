@@ -8,7 +8,7 @@ public sealed class VolumeTests
         [
             .. KubernetesText
                 .ReadWorkload([
-                    KubernetesText.Deployment(kind: "StatefulSet", spec: spec, pod: $"      volumes: [ {volumes} ]"),
+                    KubernetesText.CreateDeployment(kind: "StatefulSet", spec: spec, pod: $"      volumes: [ {volumes} ]"),
                     .. others,
                 ])
                 .Volumes.Select(v => $"{v.Name}:{v.Kind}"),
@@ -27,7 +27,7 @@ public sealed class VolumeTests
         Assert.Equal([expected], Read(volume));
 
     [Fact]
-    public void A_claim_template_takes_the_place_of_a_volume_with_its_name() =>
+    public void A_claim_template_replaces_the_volume_of_the_same_name() =>
         Assert.Equal(
             ["data:Claim"],
             Read("{ name: data, emptyDir: { } }", "  volumeClaimTemplates: [ { metadata: { name: data }, spec: { } } ]")
@@ -56,7 +56,7 @@ public sealed class VolumeTests
     [InlineData("local: { path: /data }", "storageClassName: manual", "data:Host")]
     [InlineData("nfs: { server: nas, path: / }", "volumeName: pv", "data:Claim")]
     [InlineData("hostPath: { path: /data }", "storageClassName: other", "data:Claim")]
-    public void A_claim_on_a_volume_of_one_host_binds_to_it(string source, string claim, string expected) =>
+    public void A_claim_on_a_local_volume_binds_to_its_host(string source, string claim, string expected) =>
         Assert.Equal(
             [expected],
             Read(
@@ -88,7 +88,7 @@ public sealed class VolumeTests
         "      topologySpreadConstraints: [ { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: orders } } } ]",
         false
     )]
-    public void A_claim_that_one_host_alone_can_attach_holds_all_instances_on_it(
+    public void A_claim_that_only_one_host_can_attach_keeps_all_instances_on_that_host(
         string modes,
         string spec,
         string pod,
@@ -96,41 +96,49 @@ public sealed class VolumeTests
     )
     {
         var workload = KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 spec: spec,
                 pod: "      volumes: [ { name: d, persistentVolumeClaim: { claimName: data } } ]\n" + pod
             ),
             $"apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {{ name: data, namespace: shop }}\nspec: {{ accessModes: {modes} }}\n"
         );
 
-        Assert.Equal(isOneHost ? "1.yaml:4" : null, workload.Placement.OneHost is { } at ? $"{at.At.Path}:{at.At.Line}" : null);
+        Assert.Equal(
+            isOneHost ? "1.yaml:4" : null,
+            workload.Placement.SingleHostConstraint is { } at ? $"{at.At.Path}:{at.At.Line}" : null
+        );
     }
 
     [Theory]
-    [InlineData("Deployment", "", null, Relocation.Elsewhere)]
-    [InlineData("Deployment", "{ name: l, hostPath: { path: /etc/localtime } }", null, Relocation.Elsewhere)]
+    [InlineData("Deployment", "", null, RelocationPolicy.Elsewhere)]
+    [InlineData("Deployment", "{ name: l, hostPath: { path: /etc/localtime } }", null, RelocationPolicy.Elsewhere)]
     [InlineData(
         "Deployment",
         "{ name: d, persistentVolumeClaim: { claimName: data } }",
         "accessModes: [ ReadWriteOnce ]",
-        Relocation.WithVolume
+        RelocationPolicy.WithVolume
     )]
     [InlineData(
         "Deployment",
         "{ name: d, persistentVolumeClaim: { claimName: data } }",
         "accessModes: [ ReadWriteMany ]",
-        Relocation.Elsewhere
+        RelocationPolicy.Elsewhere
     )]
-    [InlineData("Deployment", "{ name: d, persistentVolumeClaim: { claimName: elsewhere } }", null, Relocation.WithVolume)]
-    [InlineData("Deployment", "{ name: d, persistentVolumeClaim: { claimName: data } }", "volumeName: pv", Relocation.None)]
-    [InlineData("StatefulSet", "", null, Relocation.OnceHostIsGone)]
-    [InlineData("StatefulSet", "{ name: d, persistentVolumeClaim: { claimName: data } }", "volumeName: pv", Relocation.None)]
-    [InlineData("DaemonSet", "", null, Relocation.None)]
-    public void Kind_and_volumes_decide_what_becomes_of_a_pod_whose_node_is_lost(
+    [InlineData("Deployment", "{ name: d, persistentVolumeClaim: { claimName: elsewhere } }", null, RelocationPolicy.WithVolume)]
+    [InlineData("Deployment", "{ name: d, persistentVolumeClaim: { claimName: data } }", "volumeName: pv", RelocationPolicy.None)]
+    [InlineData("StatefulSet", "", null, RelocationPolicy.OnceHostIsGone)]
+    [InlineData(
+        "StatefulSet",
+        "{ name: d, persistentVolumeClaim: { claimName: data } }",
+        "volumeName: pv",
+        RelocationPolicy.None
+    )]
+    [InlineData("DaemonSet", "", null, RelocationPolicy.None)]
+    public void The_workload_kind_and_volumes_determine_recovery_after_a_node_failure(
         string kind,
         string volume,
         string? claim,
-        Relocation expected
+        RelocationPolicy expected
     )
     {
         string[] claims = claim is null
@@ -141,10 +149,10 @@ public sealed class VolumeTests
                 $"apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {{ name: data, namespace: shop }}\nspec: {{ {claim} }}\n",
             ];
         var workload = KubernetesText.ReadWorkload([
-            KubernetesText.Deployment(kind: kind, pod: $"      volumes: [ {volume} ]"),
+            KubernetesText.CreateDeployment(kind: kind, pod: $"      volumes: [ {volume} ]"),
             .. claims,
         ]);
-        Assert.Equal((expected, SelfRepair.OnExitOrUnhealthy), (workload.Relocation, workload.Repair));
+        Assert.Equal((expected, SelfHealingPolicy.OnExitOrUnhealthy), (workload.Relocation, workload.Repair));
     }
 
     [Fact]
@@ -152,11 +160,11 @@ public sealed class VolumeTests
         Assert.Null(
             KubernetesText
                 .ReadWorkload(
-                    KubernetesText.Deployment(
+                    KubernetesText.CreateDeployment(
                         kind: "StatefulSet",
                         spec: "  replicas: 3\n  volumeClaimTemplates: [ { metadata: { name: data }, spec: { accessModes: [ ReadWriteOnce ] } } ]"
                     )
                 )
-                .Placement.OneHost
+                .Placement.SingleHostConstraint
         );
 }

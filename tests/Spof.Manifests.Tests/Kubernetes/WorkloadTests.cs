@@ -8,7 +8,7 @@ public sealed class WorkloadTests
     public void A_Deployment_is_read_with_its_id_image_ports_and_the_line_of_its_replicas()
     {
         var workload = KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 container: """
                         ports: [ { containerPort: 8080 }, { containerPort: 9090 } ]
                 """
@@ -17,7 +17,7 @@ public sealed class WorkloadTests
 
         Assert.Equal("k8s:shop/Deployment/orders", workload.Id);
         Assert.Equal(("orders", "shop", "Deployment"), (workload.Name, workload.Scope, workload.SourceKind));
-        Assert.Equal(Count.Exactly(2), workload.Instances);
+        Assert.Equal(Count.FromExact(2), workload.Instances);
         Assert.Equal(
             ("0.yaml", 7, "replicas: 2"),
             (workload.InstancesAt.At.Path, workload.InstancesAt.At.Line, workload.InstancesAt.Text)
@@ -33,29 +33,29 @@ public sealed class WorkloadTests
     [InlineData("Deployment")]
     [InlineData("StatefulSet")]
     [InlineData("ReplicaSet")]
-    public void Absent_replicas_mean_one_and_point_at_the_object(string kind)
+    public void Replicas_default_to_one_with_the_object_as_evidence(string kind)
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(kind: kind, spec: "  minReadySeconds: 1"));
+        var workload = KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(kind: kind, spec: "  minReadySeconds: 1"));
 
-        Assert.Equal(Count.Exactly(1), workload.Instances);
+        Assert.Equal(Count.FromExact(1), workload.Instances);
         Assert.Equal(workload.At, workload.InstancesAt);
     }
 
     [Fact]
-    public void Replicas_that_are_no_number_are_unknown() =>
-        Assert.True(KubernetesText.ReadWorkload(KubernetesText.Deployment(spec: "  replicas: many")).Instances.IsUnknown);
+    public void A_non_numeric_replica_count_is_unknown() =>
+        Assert.True(KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(spec: "  replicas: many")).Instances.IsUnknown);
 
     [Fact]
-    public void Quoted_replicas_are_a_number() =>
+    public void A_quoted_replica_count_is_read_as_a_number() =>
         Assert.Equal(
-            Count.Exactly(3),
-            KubernetesText.ReadWorkload(KubernetesText.Deployment(spec: "  replicas: \"3\"")).Instances
+            Count.FromExact(3),
+            KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(spec: "  replicas: \"3\"")).Instances
         );
 
     [Fact]
     public void A_workload_with_0_replicas_is_left_out_with_a_gap()
     {
-        var model = KubernetesText.ReadAll(KubernetesText.Deployment(spec: "  replicas: 0"));
+        var model = KubernetesText.ReadAll(KubernetesText.CreateDeployment(spec: "  replicas: 0"));
 
         Assert.Empty(model.Targets);
         Assert.Contains("0 replicas", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
@@ -64,15 +64,17 @@ public sealed class WorkloadTests
     [Fact]
     public void A_DaemonSet_has_an_unknown_number_of_instances_one_on_each_host()
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(kind: "DaemonSet", spec: "  minReadySeconds: 1"));
+        var workload = KubernetesText.ReadWorkload(
+            KubernetesText.CreateDeployment(kind: "DaemonSet", spec: "  minReadySeconds: 1")
+        );
 
         Assert.True(workload.Instances.IsUnknown);
         var spread = Assert.Single(workload.Placement.Spread);
-        Assert.Equal((DomainKind.Host, true), (spread.Kind, spread.IsHard));
+        Assert.Equal((FailureDomainKind.Host, true), (spread.Kind, spread.IsHard));
     }
 
     [Fact]
-    public void A_bare_Pod_is_one_instance_that_only_a_person_replaces()
+    public void A_standalone_Pod_is_one_instance_that_must_be_replaced_manually()
     {
         var workload = KubernetesText.ReadWorkload(
             """
@@ -84,7 +86,7 @@ public sealed class WorkloadTests
         );
 
         Assert.Equal("k8s:default/Pod/tool", workload.Id);
-        Assert.Equal((Count.Exactly(1), UpdateStyle.Manual), (workload.Instances, workload.Update));
+        Assert.Equal((Count.FromExact(1), UpdateStyle.Manual), (workload.Instances, workload.Update));
     }
 
     [Fact]
@@ -132,22 +134,22 @@ public sealed class WorkloadTests
     [InlineData("  replicas: 3\n  strategy: { rollingUpdate: { maxUnavailable: 2 } }", UpdateStyle.Rolling)]
     [InlineData("  replicas: 3\n  strategy: { rollingUpdate: { maxUnavailable: 99% } }", UpdateStyle.Rolling)]
     public void The_strategy_of_a_Deployment_decides_how_it_is_updated(string spec, UpdateStyle expected) =>
-        Assert.Equal(expected, KubernetesText.ReadWorkload(KubernetesText.Deployment(spec: spec)).Update);
+        Assert.Equal(expected, KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(spec: spec)).Update);
 
     [Theory]
     [InlineData("StatefulSet", "  updateStrategy: { type: OnDelete }", UpdateStyle.Manual)]
     [InlineData("StatefulSet", "  replicas: 2", UpdateStyle.Rolling)]
     [InlineData("DaemonSet", "  updateStrategy: { type: OnDelete }", UpdateStyle.Manual)]
     [InlineData("ReplicaSet", "  replicas: 2", UpdateStyle.Manual)]
-    public void Each_kind_has_its_own_way_of_updating(string kind, string spec, UpdateStyle expected) =>
-        Assert.Equal(expected, KubernetesText.ReadWorkload(KubernetesText.Deployment(kind: kind, spec: spec)).Update);
+    public void Each_workload_kind_has_its_own_update_strategy(string kind, string spec, UpdateStyle expected) =>
+        Assert.Equal(expected, KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(kind: kind, spec: spec)).Update);
 
     [Fact]
     public void A_paused_Deployment_runs_with_a_note()
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(spec: "  replicas: 2\n  paused: true"));
+        var workload = KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(spec: "  replicas: 2\n  paused: true"));
 
-        Assert.Equal(Count.Exactly(2), workload.Instances);
+        Assert.Equal(Count.FromExact(2), workload.Instances);
         Assert.Contains(workload.Unknowns, u => u.Reason.Contains("paused", StringComparison.Ordinal));
     }
 
@@ -155,7 +157,7 @@ public sealed class WorkloadTests
     public void Init_containers_are_marked_and_restarting_ones_are_sidecars()
     {
         var workload = KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 pod: """
                       initContainers:
                       - { name: migrate, image: m }
@@ -164,13 +166,19 @@ public sealed class WorkloadTests
             )
         );
 
-        Assert.Equal(["main:False", "migrate:True", "proxy:False"], workload.Containers.Select(c => $"{c.Name}:{c.IsInit}"));
+        Assert.Equal(
+            ["main:False", "migrate:True", "proxy:False"],
+            workload.Containers.Select(c => $"{c.Name}:{c.IsInitContainer}")
+        );
     }
 
     [Fact]
-    public void The_same_object_in_two_files_is_one_with_a_range()
+    public void An_object_defined_in_two_files_is_merged_with_a_replica_range()
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(), KubernetesText.Deployment(spec: "  replicas: 5"));
+        var workload = KubernetesText.ReadWorkload(
+            KubernetesText.CreateDeployment(),
+            KubernetesText.CreateDeployment(spec: "  replicas: 5")
+        );
 
         Assert.Equal((2, 5), (workload.Instances.Min, workload.Instances.Max));
         Assert.Contains("defined twice: 0.yaml:7 sets 2, 1.yaml:7 sets 5", workload.Instances.Reason, StringComparison.Ordinal);
@@ -179,13 +187,13 @@ public sealed class WorkloadTests
     }
 
     [Fact]
-    public void The_same_object_under_an_older_API_group_is_the_same() =>
+    public void An_object_under_an_older_API_group_is_the_same_object() =>
         Assert.Equal(
-            Count.Exactly(2),
+            Count.FromExact(2),
             KubernetesText
                 .ReadWorkload(
-                    KubernetesText.Deployment(),
-                    KubernetesText.Deployment().Replace("apps/v1", "extensions/v1beta1", StringComparison.Ordinal)
+                    KubernetesText.CreateDeployment(),
+                    KubernetesText.CreateDeployment().Replace("apps/v1", "extensions/v1beta1", StringComparison.Ordinal)
                 )
                 .Instances
         );
@@ -194,34 +202,36 @@ public sealed class WorkloadTests
     public void The_same_name_in_two_namespaces_is_two_objects() =>
         Assert.Equal(
             2,
-            KubernetesText.Read(KubernetesText.Deployment(), KubernetesText.Deployment(ns: "other")).Workloads.Length
+            KubernetesText.Read(KubernetesText.CreateDeployment(), KubernetesText.CreateDeployment(ns: "other")).Workloads.Length
         );
 
     [Fact]
-    public void Two_controllers_of_one_name_with_the_same_pod_labels_are_one()
+    public void Two_controllers_with_the_same_name_and_pod_labels_are_one_workload()
     {
         var older = KubernetesText
-            .Deployment()
+            .CreateDeployment()
             .Replace("kind: Deployment", "kind: ReplicationController", StringComparison.Ordinal)
             .Replace("apps/v1", "v1", StringComparison.Ordinal);
 
-        Assert.Single(KubernetesText.ReadWorkload(KubernetesText.Deployment(), older).Variants);
+        Assert.Single(KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(), older).Variants);
     }
 
     [Fact]
-    public void Two_controllers_of_one_name_with_other_pod_labels_are_two() =>
+    public void Two_controllers_with_the_same_name_and_different_pod_labels_are_two_workloads() =>
         Assert.Equal(
             2,
             KubernetesText
                 .Read(
-                    KubernetesText.Deployment(),
-                    KubernetesText.Deployment(kind: "StatefulSet").Replace("app: orders", "app: other", StringComparison.Ordinal)
+                    KubernetesText.CreateDeployment(),
+                    KubernetesText
+                        .CreateDeployment(kind: "StatefulSet")
+                        .Replace("app: orders", "app: other", StringComparison.Ordinal)
                 )
                 .Workloads.Length
         );
 
     [Fact]
-    public void Lists_of_objects_are_opened()
+    public void Lists_of_objects_are_expanded()
     {
         var target = KubernetesText.Read(
             """
@@ -232,7 +242,7 @@ public sealed class WorkloadTests
             """
         );
 
-        Assert.Equal(Count.Exactly(4), Assert.Single(target.Workloads).Instances);
+        Assert.Equal(Count.FromExact(4), Assert.Single(target.Workloads).Instances);
         Assert.Single(target.Names);
     }
 
@@ -240,9 +250,11 @@ public sealed class WorkloadTests
     public void A_Rollout_and_a_DeploymentConfig_are_workloads()
     {
         var target = KubernetesText.Read(
-            KubernetesText.Deployment("a", kind: "Rollout").Replace("apps/v1", "argoproj.io/v1alpha1", StringComparison.Ordinal),
             KubernetesText
-                .Deployment("b", kind: "DeploymentConfig")
+                .CreateDeployment("a", kind: "Rollout")
+                .Replace("apps/v1", "argoproj.io/v1alpha1", StringComparison.Ordinal),
+            KubernetesText
+                .CreateDeployment("b", kind: "DeploymentConfig")
                 .Replace("apps/v1", "apps.openshift.io/v1", StringComparison.Ordinal)
         );
 
@@ -250,10 +262,10 @@ public sealed class WorkloadTests
     }
 
     [Fact]
-    public void A_Rollout_that_refers_to_a_Deployment_takes_its_place()
+    public void A_Rollout_replaces_the_Deployment_that_it_references()
     {
         var workload = KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(),
+            KubernetesText.CreateDeployment(),
             """
             apiVersion: argoproj.io/v1alpha1
             kind: Rollout
@@ -288,7 +300,7 @@ public sealed class WorkloadTests
     }
 
     [Fact]
-    public void Kinds_without_bearing_are_passed_over() =>
+    public void Irrelevant_kinds_are_skipped() =>
         Assert.Empty(KubernetesText.ReadAll("apiVersion: v1\nkind: Namespace\nmetadata: { name: a }\n").Gaps);
 
     [Fact]
@@ -327,7 +339,7 @@ public sealed class WorkloadTests
     [InlineData("[\"--broker=amqp://app:hunter2@rabbitmq:5672/\"]")]
     public void Arguments_are_kept_without_passwords(string args)
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(container: $"        args: {args}"));
+        var workload = KubernetesText.ReadWorkload(KubernetesText.CreateDeployment(container: $"        args: {args}"));
 
         Assert.NotEmpty(workload.Containers[0].Arguments);
         Assert.DoesNotContain(workload.Containers[0].Arguments, a => a.Contains("hunter2", StringComparison.Ordinal));
@@ -337,7 +349,7 @@ public sealed class WorkloadTests
     public void Harmless_arguments_are_kept_as_they_are()
     {
         var workload = KubernetesText.ReadWorkload(
-            KubernetesText.Deployment(
+            KubernetesText.CreateDeployment(
                 container: "        command: [dotnet, Orders.dll]\n        args: ['--urls', 'http://*:8080']"
             )
         );

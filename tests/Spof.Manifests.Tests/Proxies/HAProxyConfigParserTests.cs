@@ -6,7 +6,7 @@ namespace Spof.Manifests.Tests.Proxies;
 public class HAProxyConfigParserTests
 {
     [Fact]
-    public void A_listener_with_servers_is_a_route_and_one_without_is_none()
+    public void A_listener_is_a_route_only_if_it_has_servers()
     {
         var routes = Parse(
             """
@@ -27,18 +27,18 @@ public class HAProxyConfigParserTests
             """
         );
 
-        Assert.Equal(["#:5000 -> pg1:5432, pg2:5432*"], routes.Lines());
+        Assert.Equal(["#:5000 -> pg1:5432, pg2:5432*"], routes.FormatRoutes());
         Assert.Equal(
             (5000, "listen batman", 8),
             (routes.Routes[0].ListenPort, routes.Routes[0].At.Text, routes.Routes[0].At.At.Line)
         );
-        Assert.Equal([7000], routes.OwnPorts);
+        Assert.Equal([7000], routes.SelfServedPorts);
         Assert.Empty(routes.Gaps);
         Assert.Empty(routes.Unknowns);
     }
 
     [Fact]
-    public void Frontends_lead_to_their_backends_by_path_and_host()
+    public void Frontends_route_to_their_backends_by_path_and_host()
     {
         var routes = Parse(
             """
@@ -61,7 +61,7 @@ public class HAProxyConfigParserTests
 
         Assert.Equal(
             ["#/api -> 10.0.0.1:8080, 10.0.0.2:8080", "#admin.local:80 -> admin:80", "#:80 -> _http._tcp.web.local:80"],
-            routes.Lines()
+            routes.FormatRoutes()
         );
         Assert.Equal(["/api", null, null], routes.Routes.Select(r => r.Path));
         Assert.Equal([null, "admin.local", null], routes.Routes.Select(r => r.Host));
@@ -90,18 +90,20 @@ public class HAProxyConfigParserTests
     [InlineData("use_backend a if { method POST }", "#:80 -> a:1, s:1")]
     [InlineData("use_backend a if { nbsrv(s) lt 1 }", "#:80 -> a:1*, s:1")]
     [InlineData("use_backend a if { nbsrv(a) gt 0 }", "#:80 -> a:1, s:1*")]
-    public void Conditions_are_asked_in_order(string rules, params string[] expected)
+    public void Conditions_are_evaluated_in_order(string rules, params string[] expected)
     {
         var routes = Parse(
             $"frontend web\n bind :80\n {rules}\n default_backend s\nbackend a\n server a a:1\nbackend b\n server b b:1\nbackend s\n server s s:1\n"
         );
 
-        Assert.Equal(expected, routes.Lines());
-        // Only requests of one kind go to each: none takes over for the other.
+        Assert.Equal(expected, routes.FormatRoutes());
+        // Each backend receives only one kind of request, so there is no failover between them.
         Assert.Equal(rules.Contains("method", StringComparison.Ordinal), routes.Routes[^1].IsSplit);
     }
 
-    /// <summary>Without a check nothing takes a lost server out: its share of the requests fails, and its backup is never asked.</summary>
+    /// <summary>
+    /// Without a health check, a failed server stays in rotation. Its share of the requests fails, and its backup is never used.
+    /// </summary>
     [Theory]
     [InlineData("server a a:1\n server b b:1", "#:80 -> a:1, b:1", true)]
     [InlineData("server a a:1 check\n server b b:1 check", "#:80 -> a:1, b:1", false)]
@@ -109,11 +111,11 @@ public class HAProxyConfigParserTests
     [InlineData("option redispatch\n server a a:1\n server b b:1", "#:80 -> a:1, b:1", false)]
     [InlineData("server a a:1\n server b b:1 backup", "#:80 -> a:1", false)]
     [InlineData("server a a:1 check\n server b b:1 backup", "#:80 -> a:1, b:1*", false)]
-    public void Only_a_server_that_is_checked_is_replaced(string servers, string expected, bool isSplit)
+    public void Only_a_server_with_a_health_check_fails_over(string servers, string expected, bool isSplit)
     {
         var routes = Parse($"listen web\n bind :80\n {servers}\n");
 
-        Assert.Equal([expected], routes.Lines());
+        Assert.Equal([expected], routes.FormatRoutes());
         Assert.Equal(isSplit, routes.Routes[0].IsSplit);
     }
 
@@ -136,7 +138,7 @@ public class HAProxyConfigParserTests
             "haproxy.tmpl"
         );
 
-        Assert.Equal(["#:5000 -> ", "#:5001 -> pg:5432"], routes.Lines());
+        Assert.Equal(["#:5000 -> ", "#:5001 -> pg:5432"], routes.FormatRoutes());
         Assert.Equal(2, routes.Unknowns.Length);
         Assert.All(routes.Unknowns, u => Assert.Contains("a template generates the servers", u.Reason));
     }
@@ -146,7 +148,7 @@ public class HAProxyConfigParserTests
     {
         var routes = Parse("frontend f\n  bind *:80\n  default_backend nobody\n");
 
-        Assert.Equal(["#:80 -> "], routes.Lines());
+        Assert.Equal(["#:80 -> "], routes.FormatRoutes());
         Assert.Contains("no backend 'nobody'", Assert.Single(routes.Unknowns).Reason);
     }
 
@@ -160,7 +162,7 @@ public class HAProxyConfigParserTests
             new() { ["PORT"] = "5000", ["DB_HOST"] = "db" }
         );
 
-        Assert.Equal(["#:5000 -> db:5432"], routes.Lines());
+        Assert.Equal(["#:5000 -> db:5432"], routes.FormatRoutes());
         Assert.Contains("'OTHER' has no default", Assert.Single(routes.Unknowns).Reason);
     }
 
@@ -178,8 +180,8 @@ public class HAProxyConfigParserTests
     [InlineData("haproxy.cfg", "# frontend\nnothing", false)]
     [InlineData("setup.cfg", "[metadata]\nname = backend", false)]
     [InlineData("README.md", "backend x", false)]
-    public void Only_files_of_HAProxy_are_claimed(string fileName, string text, bool expected) =>
-        Assert.Equal(expected, new HAProxyConfigParser().Claims(fileName, text));
+    public void Only_HAProxy_files_are_recognized(string fileName, string text, bool expected) =>
+        Assert.Equal(expected, new HAProxyConfigParser().CanParse(fileName, text));
 
     [Theory]
     [InlineData("")]

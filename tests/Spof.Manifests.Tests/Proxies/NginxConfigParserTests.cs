@@ -38,12 +38,12 @@ public class NginxConfigParserTests
                 "#/grpc -> grpc://pricing:5000",
                 @"#~ \.php$ -> php:9000",
             ],
-            routes.Lines()
+            routes.FormatRoutes()
         );
         Assert.All(routes.Routes, r =>
-            Assert.Equal((80, "shop.local", "compose:shop/web"), (r.ListenPort, r.Host, r.ViaWorkloadId))
+            Assert.Equal((80, "shop.local", "compose:shop/web"), (r.ListenPort, r.Host, r.ProxyWorkloadId))
         );
-        Assert.Equal([80], routes.OwnPorts);
+        Assert.Equal([80], routes.SelfServedPorts);
         Assert.Equal((15, 9), (routes.Routes[0].At.At.Line, routes.Routes[0].At.At.Column));
         Assert.Equal(6, routes.Routes[0].Backends[0].At.At.Line);
         Assert.Empty(routes.Gaps);
@@ -51,7 +51,7 @@ public class NginxConfigParserTests
     }
 
     [Fact]
-    public void Comments_and_quoted_braces_are_no_syntax()
+    public void Comments_and_quoted_braces_are_not_parsed_as_syntax()
     {
         var routes = Parse(
             """
@@ -63,7 +63,7 @@ public class NginxConfigParserTests
             """
         );
 
-        Assert.Equal(["#/a b -> http://api"], routes.Lines());
+        Assert.Equal(["#/a b -> http://api"], routes.FormatRoutes());
         Assert.Empty(routes.Gaps);
     }
 
@@ -75,13 +75,13 @@ public class NginxConfigParserTests
             environment: new() { ["CATALOGUE_HOST"] = "catalogue", ["PORT"] = "8080" }
         );
 
-        Assert.Equal(["#/api/ -> http://catalogue:8080", "#/u -> "], routes.Lines());
+        Assert.Equal(["#/api/ -> http://catalogue:8080", "#/u -> "], routes.FormatRoutes());
         Assert.Equal(8080, routes.Routes[0].ListenPort);
         Assert.Equal("variable 'USER_HOST' has no default and no file sets it", Assert.Single(routes.Unknowns).Reason);
     }
 
     [Fact]
-    public void A_variable_that_is_set_to_a_constant_is_followed_and_any_other_one_is_unknown()
+    public void A_variable_is_resolved_if_it_is_a_constant_and_is_otherwise_unknown()
     {
         var routes = Parse(
             """
@@ -95,7 +95,7 @@ public class NginxConfigParserTests
             """
         );
 
-        Assert.Equal(["#/a -> http://api:8080", "#/b -> http://b:81", "#/c -> "], routes.Lines());
+        Assert.Equal(["#/a -> http://api:8080", "#/b -> http://b:81", "#/c -> "], routes.FormatRoutes());
         var unknown = Assert.Single(routes.Unknowns);
         Assert.Equal("backends of compose:shop/web#/c", unknown.What);
         Assert.Contains("nginx variable", unknown.Reason);
@@ -116,7 +116,10 @@ public class NginxConfigParserTests
             """
         );
 
-        Assert.Equal(["#/ -> http://main, http://spare*", "#/static -> http://app", "#/own -> http://own"], routes.Lines());
+        Assert.Equal(
+            ["#/ -> http://main, http://spare*", "#/static -> http://app", "#/own -> http://own"],
+            routes.FormatRoutes()
+        );
     }
 
     [Fact]
@@ -126,7 +129,7 @@ public class NginxConfigParserTests
             "stream { upstream db { server db1:5432; server db2:5432 backup; } server { listen 5432; proxy_pass db; } }"
         );
 
-        Assert.Equal(["#:5432 -> db1:5432, db2:5432*"], routes.Lines());
+        Assert.Equal(["#:5432 -> db1:5432, db2:5432*"], routes.FormatRoutes());
     }
 
     [Fact]
@@ -139,7 +142,7 @@ public class NginxConfigParserTests
             """
         );
 
-        Assert.Equal(["#a.local:80/ -> http://a", "#b.local:80/ -> http://b"], routes.Lines());
+        Assert.Equal(["#a.local:80/ -> http://a", "#b.local:80/ -> http://b"], routes.FormatRoutes());
     }
 
     [Fact]
@@ -160,7 +163,7 @@ public class NginxConfigParserTests
         );
 
         Assert.Empty(routes.Routes);
-        Assert.Equal([8000], routes.OwnPorts);
+        Assert.Equal([8000], routes.SelfServedPorts);
         Assert.Empty(routes.Unknowns);
     }
 
@@ -194,7 +197,7 @@ public class NginxConfigParserTests
         Assert.Contains(Parse(text).Gaps, g => g.IsError && g.Reason.Contains(reason, StringComparison.Ordinal));
 
     [Fact]
-    public void A_hundred_thousand_open_blocks_do_not_crash() =>
+    public void A_hundred_thousand_unclosed_blocks_do_not_crash_the_parser() =>
         Assert.Contains(Parse(string.Concat(Enumerable.Repeat("a {", 100_000))).Gaps, g =>
             g.Reason.Contains("nest deeper", StringComparison.Ordinal)
         );
@@ -208,7 +211,7 @@ public class NginxConfigParserTests
     }
 
     [Fact]
-    public void Lua_blocks_are_passed_over() =>
+    public void Lua_blocks_are_skipped() =>
         Assert.Equal(
             ["#/b -> http://b"],
             Parse(
@@ -219,7 +222,7 @@ public class NginxConfigParserTests
                     }
                     """
                 )
-                .Lines()
+                .FormatRoutes()
         );
 
     [Theory]
@@ -229,8 +232,8 @@ public class NginxConfigParserTests
     [InlineData("redis.conf", "port 6379\n# server { }", false)]
     [InlineData("nginx.conf", "[Unit]\nDescription=http", false)]
     [InlineData("appsettings.json", "server {", false)]
-    public void Only_files_of_nginx_are_claimed(string fileName, string text, bool expected) =>
-        Assert.Equal(expected, new NginxConfigParser().Claims(fileName, text));
+    public void Only_nginx_files_are_recognized(string fileName, string text, bool expected) =>
+        Assert.Equal(expected, new NginxConfigParser().CanParse(fileName, text));
 
     private static ProxyRoutes Parse(
         string text,

@@ -7,7 +7,7 @@ namespace Spof.Manifests.Tests.Proxies;
 public class OtherProxyTests
 {
     [Fact]
-    public void Envoy_version_3_with_priorities_and_weights()
+    public void Envoy_version_3_priorities_and_weights_are_read()
     {
         var routes = ProxyText.Parse(
             new EnvoyConfigParser(),
@@ -55,19 +55,19 @@ public class OtherProxyTests
 
         Assert.Equal(
             ["#/orders -> orders-1:80", "#/v[0-9]+ -> orders-1:80, orders-2:80*, canary:80", "#/ -> ", "#:5432 -> "],
-            routes.Lines()
+            routes.FormatRoutes()
         );
         Assert.Equal(
             ["the route takes its cluster from the request", "there is no cluster 'nobody' in the file"],
             routes.Unknowns.Select(u => u.Reason)
         );
-        Assert.Equal([10000], routes.OwnPorts);
+        Assert.Equal([10000], routes.SelfServedPorts);
         Assert.Equal("api.local", routes.Routes[0].Host);
         Assert.Equal(12, routes.Routes[0].At.At.Line);
     }
 
     [Fact]
-    public void Envoy_that_a_control_plane_feeds_is_told()
+    public void An_Envoy_that_is_configured_by_a_control_plane_is_reported()
     {
         var routes = ProxyText.Parse(
             new EnvoyConfigParser(),
@@ -79,7 +79,7 @@ public class OtherProxyTests
     }
 
     [Fact]
-    public void Caddy_sites_matchers_and_upstreams()
+    public void Caddy_sites_matchers_and_upstreams_are_read()
     {
         var routes = ProxyText.Parse(
             new CaddyConfigParser(),
@@ -119,16 +119,16 @@ public class OtherProxyTests
                 "#/files/* -> files:80, spare:80",
                 "#:8080 -> http://web",
             ],
-            routes.Lines()
+            routes.FormatRoutes()
         );
-        Assert.Equal([443], routes.OwnPorts);
+        Assert.Equal([443], routes.SelfServedPorts);
     }
 
     [Fact]
     public void Caddy_with_one_site_needs_no_braces() =>
         Assert.Equal(
             ["#:80 -> api:5000"],
-            ProxyText.Parse(new CaddyConfigParser(), ":80\n\nreverse_proxy api:5000\n", "Caddyfile").Lines()
+            ProxyText.Parse(new CaddyConfigParser(), ":80\n\nreverse_proxy api:5000\n", "Caddyfile").FormatRoutes()
         );
 
     [Theory]
@@ -141,7 +141,7 @@ public class OtherProxyTests
         Assert.NotNull(ProxyText.Parse(new CaddyConfigParser(), text, "Caddyfile"));
 
     [Fact]
-    public void Yarp_routes_lead_to_destinations_and_variables_replace_addresses()
+    public void Yarp_routes_resolve_to_destinations_and_variables_override_addresses()
     {
         var routes = ProxyText.Parse(
             new YarpConfigParser(),
@@ -167,7 +167,7 @@ public class OtherProxyTests
 
         Assert.Equal(
             ["#/orders/{**rest} -> http://orders-1:80, http://orders-2:80", "#/lost -> ", "#/empty -> "],
-            routes.Lines()
+            routes.FormatRoutes()
         );
         Assert.Equal("compose.yaml", routes.Routes[0].Backends[0].At.At.Path);
         Assert.Equal(2, routes.Unknowns.Length);
@@ -175,6 +175,6 @@ public class OtherProxyTests
     }
 
     [Fact]
-    public void Appsettings_without_a_gateway_are_not_claimed() =>
-        Assert.False(new YarpConfigParser().Claims("appsettings.json", """{ "ConnectionStrings": { } }"""));
+    public void Appsettings_without_a_gateway_are_not_a_proxy_configuration() =>
+        Assert.False(new YarpConfigParser().CanParse("appsettings.json", """{ "ConnectionStrings": { } }"""));
 }

@@ -9,11 +9,14 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Proxies;
 
-/// <summary>How long proxies wait for what answers, and how often they send a request.</summary>
+/// <summary>Tests the timeouts and retries of proxies.</summary>
 public class ProxyLimitTests
 {
-    /// <summary>Such as "3 x 20 s in 30 s", with "(default)" where nobody states the time and "?" where it is not known.</summary>
-    private static string Show(Resilience? client)
+    /// <summary>
+    /// Formats the limits, for example "3 x 20 s in 30 s". Uses "(default)" for a timeout that is not configured and "?" for an
+    /// unknown one.
+    /// </summary>
+    private static string FormatLimits(Resilience? client)
     {
         if (client is null)
         {
@@ -32,8 +35,8 @@ public class ProxyLimitTests
         static string Time(double? seconds) => seconds is { } known ? known.ToString(CultureInfo.InvariantCulture) + " s" : "?";
     }
 
-    private static string[] Limits(IProxyConfigParser parser, string text) =>
-        [.. ProxyText.Parse(parser, text).Routes.Select(r => Show(r.Client))];
+    private static string[] ParseLimits(IProxyConfigParser parser, string text) =>
+        [.. ProxyText.Parse(parser, text).Routes.Select(r => FormatLimits(r.BackendResilience))];
 
     [Theory]
     [InlineData("30", 30d)]
@@ -42,14 +45,14 @@ public class ProxyLimitTests
     [InlineData("1.5s", 1.5)]
     [InlineData("soon", null)]
     [InlineData("", null)]
-    public void Durations(string text, double? seconds) => Assert.Equal(seconds, DurationText.Seconds(text));
+    public void Durations(string text, double? seconds) => Assert.Equal(seconds, ProxyDurationParser.ParseSeconds(text));
 
     [Fact]
-    public void Nginx_inherits_from_outer_blocks_and_asks_each_server_once()
+    public void Nginx_inherits_from_outer_blocks_and_tries_each_server_once()
     {
         Assert.Equal(
             ["1 x 20 s in 20 s", "3 x 5 s in 15 s", "2 x 20 s in 40 s", "1 x 20 s in 20 s"],
-            Limits(
+            ParseLimits(
                 new NginxConfigParser(),
                 """
                 http {
@@ -69,29 +72,29 @@ public class ProxyLimitTests
         var silent = ProxyText
             .Parse(new NginxConfigParser(), "server { listen 80; location / { proxy_pass http://api; } }")
             .Routes[0]
-            .Client;
-        Assert.Equal(("1 x 60 s in 60 s (default)", 0), (Show(silent), silent!.Evidence.Length));
+            .BackendResilience;
+        Assert.Equal(("1 x 60 s in 60 s (default)", 0), (FormatLimits(silent), silent!.Evidence.Length));
     }
 
     [Fact]
-    public void Nginx_knows_no_requests_in_a_stream() =>
-        Assert.Equal(["?"], Limits(new NginxConfigParser(), "stream { server { listen 5432; proxy_pass db:5432; } }"));
+    public void An_nginx_stream_has_no_request_limits() =>
+        Assert.Equal(["?"], ParseLimits(new NginxConfigParser(), "stream { server { listen 5432; proxy_pass db:5432; } }"));
 
     [Fact]
-    public void HAProxy_takes_times_from_the_defaults_before_and_repeats_requests_only_when_told_to()
+    public void HAProxy_inherits_timeouts_from_the_preceding_defaults_and_retries_only_if_configured()
     {
         const string Defaults = "defaults\n  mode http\n  timeout server 30s\n  retries 2\n";
         const string Listen = "listen web\n  bind :80\n  server a a:80\n";
-        Assert.Equal(["1 x 30 s in 30 s"], Limits(new HAProxyConfigParser(), Defaults + Listen));
+        Assert.Equal(["1 x 30 s in 30 s"], ParseLimits(new HAProxyConfigParser(), Defaults + Listen));
         Assert.Equal(
             ["3 x 1.5 s in 4.5 s"],
-            Limits(
+            ParseLimits(
                 new HAProxyConfigParser(),
                 Defaults + Listen + "  timeout server 1500\n  retry-on conn-failure response-timeout\n"
             )
         );
-        Assert.Equal(["1 x ? in any time"], Limits(new HAProxyConfigParser(), "defaults\n  mode http\n" + Listen));
-        Assert.Equal(["?"], Limits(new HAProxyConfigParser(), Listen));
+        Assert.Equal(["1 x ? in any time"], ParseLimits(new HAProxyConfigParser(), "defaults\n  mode http\n" + Listen));
+        Assert.Equal(["?"], ParseLimits(new HAProxyConfigParser(), Listen));
     }
 
     [Theory]
@@ -101,10 +104,10 @@ public class ProxyLimitTests
         "4 x 4 s in 16 s"
     )]
     [InlineData("{ cluster: api, timeout: 0s }", "1 x ? in any time")]
-    public void Envoy_routes_have_a_limit_unless_it_is_taken_away(string route, string expected) =>
+    public void Envoy_routes_have_a_timeout_unless_it_is_disabled(string route, string expected) =>
         Assert.Equal(
             [expected],
-            Limits(
+            ParseLimits(
                 new EnvoyConfigParser(),
                 $$"""
                 static_resources:
@@ -123,10 +126,10 @@ public class ProxyLimitTests
     [InlineData("", "", "1 x 100 s in 100 s (default)")]
     [InlineData("", "\"HttpRequest\": { \"ActivityTimeout\": \"00:00:20\" },", "1 x 20 s in 20 s")]
     [InlineData("\"Timeout\": \"00:00:05\",", "\"HttpRequest\": { \"ActivityTimeout\": \"00:00:20\" },", "1 x 5 s in 5 s")]
-    public void Yarp_gives_up_after_the_time_of_the_route_or_cluster(string route, string cluster, string expected) =>
+    public void Yarp_uses_the_timeout_of_the_route_or_cluster(string route, string cluster, string expected) =>
         Assert.Equal(
             [expected],
-            Limits(
+            ParseLimits(
                 new YarpConfigParser(),
                 $$"""
                 { "ReverseProxy": {
@@ -144,10 +147,10 @@ public class ProxyLimitTests
         "3 x 10 s in 30 s"
     )]
     [InlineData("""{ nginx.ingress.kubernetes.io/proxy-next-upstream: "off" }""", "1 x ? in ?")]
-    public void An_ingress_has_what_its_annotations_say(string annotations, string expected) =>
+    public void An_Ingress_takes_its_timeouts_and_retries_from_annotations(string annotations, string expected) =>
         Assert.Equal(
             expected,
-            Show(
+            FormatLimits(
                 KubernetesText
                     .Read(
                         $$"""
@@ -158,7 +161,7 @@ public class ProxyLimitTests
                         """
                     )
                     .Routes[0]
-                    .Client
+                    .BackendResilience
             )
         );
 
@@ -166,10 +169,10 @@ public class ProxyLimitTests
     [InlineData("", "?")]
     [InlineData("timeouts: { request: 10s, backendRequest: 3s }, retry: { attempts: 2 },", "3 x 3 s in 9 s")]
     [InlineData("timeouts: { request: 10s },", "? x 10 s in 10 s")]
-    public void A_rule_of_the_Gateway_API_has_what_it_says(string rule, string expected) =>
+    public void A_Gateway_API_rule_has_its_declared_timeouts_and_retries(string rule, string expected) =>
         Assert.Equal(
             expected,
-            Show(
+            FormatLimits(
                 KubernetesText
                     .Read(
                         $$"""
@@ -180,7 +183,7 @@ public class ProxyLimitTests
                         """
                     )
                     .Routes[0]
-                    .Client
+                    .BackendResilience
             )
         );
 }

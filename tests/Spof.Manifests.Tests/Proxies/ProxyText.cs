@@ -4,7 +4,7 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Proxies;
 
-/// <summary>Parses a configuration text as the proxy "web" of the project "shop" would.</summary>
+/// <summary>Parses a configuration for the proxy "web" of the project "shop".</summary>
 internal static class ProxyText
 {
     public static ProxyRoutes Parse(
@@ -17,22 +17,25 @@ internal static class ProxyText
         parser.Parse(
             new ProxyConfigSource(fileName, text, new SourcePosition("proxy.conf", 1), "shop", "compose:shop/web")
             {
-                Environment = name =>
-                    environment?.TryGetValue(name, out var value) == true ? new Variable(name, value, null, At(name)) : null,
-                Include = pattern =>
+                GetEnvironmentVariable = name =>
+                    environment?.TryGetValue(name, out var value) == true
+                        ? new EnvVariable(name, value, null, CreateEvidence(name))
+                        : null,
+                ResolveInclude = pattern =>
                     includes?.TryGetValue(pattern, out var included) == true
                         ? [new IncludedConfig(pattern, included, new SourcePosition(pattern, 1))]
                         : [],
             }
         );
 
-    /// <summary>Routes as "location -> backends", backups with a trailing '*'.</summary>
-    public static IEnumerable<string> Lines(this ProxyRoutes routes) =>
+    /// <summary>Formats routes as "location -> backends". Backups have a trailing '*'.</summary>
+    public static IEnumerable<string> FormatRoutes(this ProxyRoutes routes) =>
         routes.Routes.Select(r =>
             r.Id["compose:shop/web".Length..]
             + " -> "
             + string.Join(", ", r.Backends.Select(b => b.Address + (b.IsBackup ? "*" : "")))
         );
 
-    private static Evidence At(string name) => new(EvidenceLayer.Manifest, new SourcePosition("compose.yaml", 1), name);
+    private static Evidence CreateEvidence(string name) =>
+        new(EvidenceLayer.Manifest, new SourcePosition("compose.yaml", 1), name);
 }

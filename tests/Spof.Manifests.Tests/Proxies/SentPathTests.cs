@@ -5,7 +5,7 @@ using Spof.Manifests.Tests.Kubernetes;
 
 namespace Spof.Manifests.Tests.Proxies;
 
-/// <summary>The path that a proxy sends on in place of the beginning of the one it was asked for.</summary>
+/// <summary>Tests how a proxy rewrites the prefix of a request path before it forwards the request.</summary>
 public sealed class SentPathTests
 {
     [Theory]
@@ -14,14 +14,14 @@ public sealed class SentPathTests
     [InlineData("proxy_pass http://orders/v2/;", "/v2/")]
     [InlineData("rewrite ^/api/(.*)$ /$1 break; proxy_pass http://orders;", "/")]
     [InlineData("rewrite_log on; proxy_pass http://orders;", null)]
-    public void Nginx_changes_it_by_an_address_with_a_path_or_a_rewrite(string location, string? sent) =>
+    public void Nginx_rewrites_the_path_with_a_backend_path_or_a_rewrite_directive(string location, string? sent) =>
         Assert.Equal(
             sent,
             Assert
                 .Single(
                     ProxyText.Parse(new NginxConfigParser(), $"server {{ listen 80; location /api/ {{ {location} }} }}").Routes
                 )
-                .SentPath
+                .RewrittenPathPrefix
         );
 
     [Theory]
@@ -31,7 +31,7 @@ public sealed class SentPathTests
     [InlineData("{ \"PathRemovePrefix\": \"/api/track\" }", "/")]
     [InlineData("{ \"PathPattern\": \"/v2/{**rest}\" }", "/v2/")]
     [InlineData("{ \"PathPrefix\": \"/v2\" }", "/v2/api/track/")]
-    public void Yarp_changes_it_by_transforms(string transform, string? sent)
+    public void Yarp_rewrites_the_path_with_transforms(string transform, string? sent)
     {
         var routes = ProxyText.Parse(
             new YarpConfigParser(),
@@ -42,13 +42,13 @@ public sealed class SentPathTests
             """
         );
 
-        Assert.Equal(sent, Assert.Single(routes.Routes).SentPath);
+        Assert.Equal(sent, Assert.Single(routes.Routes).RewrittenPathPrefix);
     }
 
     [Theory]
     [InlineData("", null)]
     [InlineData("prefix_rewrite: /v2, ", "/v2")]
-    public void Envoy_changes_it_by_a_prefix(string rewrite, string? sent)
+    public void Envoy_rewrites_the_path_with_a_prefix_rewrite(string rewrite, string? sent)
     {
         var routes = ProxyText.Parse(
             new EnvoyConfigParser(),
@@ -68,14 +68,14 @@ public sealed class SentPathTests
             """
         );
 
-        Assert.Equal(sent, Assert.Single(routes.Routes).SentPath);
+        Assert.Equal(sent, Assert.Single(routes.Routes).RewrittenPathPrefix);
     }
 
     [Theory]
     [InlineData("{ }", null)]
     [InlineData("{ nginx.ingress.kubernetes.io/rewrite-target: /$2 }", "/")]
     [InlineData("{ nginx.ingress.kubernetes.io/rewrite-target: /v2/$2 }", "/v2/")]
-    public void An_Ingress_changes_it_by_an_annotation(string annotations, string? sent) =>
+    public void An_Ingress_rewrites_the_path_with_an_annotation(string annotations, string? sent) =>
         Assert.Equal(
             sent,
             Assert
@@ -91,7 +91,7 @@ public sealed class SentPathTests
                         )
                         .Routes
                 )
-                .SentPath
+                .RewrittenPathPrefix
         );
 
     [Theory]
@@ -100,7 +100,7 @@ public sealed class SentPathTests
         "filters: [ { type: URLRewrite, urlRewrite: { path: { type: ReplacePrefixMatch, replacePrefixMatch: / } } } ], ",
         "/"
     )]
-    public void A_route_of_the_Gateway_API_changes_it_by_a_filter(string filters, string? sent) =>
+    public void A_Gateway_API_route_rewrites_the_path_with_a_filter(string filters, string? sent) =>
         Assert.Equal(
             sent,
             Assert
@@ -116,6 +116,6 @@ public sealed class SentPathTests
                         )
                         .Routes
                 )
-                .SentPath
+                .RewrittenPathPrefix
         );
 }

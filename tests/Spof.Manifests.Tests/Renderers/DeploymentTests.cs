@@ -5,7 +5,9 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Renderers;
 
-/// <summary>Which chart or overlay is judged with which values, what stays unknown, and what is said of bad input.</summary>
+/// <summary>
+/// Tests which chart or overlay is analyzed with which values, which values stay unknown, and how invalid input is reported.
+/// </summary>
 public sealed class DeploymentTests
 {
     private const string Argo = "apiVersion: argoproj.io/v1alpha1\n";
@@ -16,20 +18,20 @@ public sealed class DeploymentTests
     [
         ("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }"),
         ("chart/values.yaml", "password: Zk4pw9Qx\ncount: 1"),
-        ("chart/templates/desk.yaml", Deployment("{{ .Release.Name }}", "{{ .Values.count }}")),
+        ("chart/templates/desk.yaml", CreateDeployment("{{ .Release.Name }}", "{{ .Values.count }}")),
         ("more/four.yaml", "count: 4"),
     ];
 
     private static readonly (string, string)[] Base =
     [
         ("base/kustomization.yaml", "resources: [desk.yaml]"),
-        ("base/desk.yaml", Deployment("desk", "1")),
+        ("base/desk.yaml", CreateDeployment("desk", "1")),
     ];
 
-    private static string Deployment(string name, string replicas) =>
+    private static string CreateDeployment(string name, string replicas) =>
         $"apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {name}\nspec:\n  replicas: {replicas}\n  template: {{ spec: {{ containers: [{{ name: c, image: \"acme/{name}\" }}] }} }}\n";
 
-    private static (string, string) Overlay(string folder, int count, string more = "") =>
+    private static (string, string) CreateOverlay(string folder, int count, string more = "") =>
         ($"{folder}/kustomization.yaml", $"resources: [../base]\nreplicas: [{{ name: desk, count: {count} }}]\n{more}");
 
     private static ManifestModel Read((string, string)[] files, string environment = "Production")
@@ -38,7 +40,7 @@ public sealed class DeploymentTests
         return tree.Read(options => options with { Environment = environment });
     }
 
-    private static string Judged(ManifestModel model) =>
+    private static string DescribeAnalyzedWorkloads(ManifestModel model) =>
         string.Join(
             "; ",
             model
@@ -48,10 +50,11 @@ public sealed class DeploymentTests
                 )
         );
 
-    private static string Verdict(ManifestModel model) =>
-        Judged(model) + (model.Gaps.Any(g => g is { IsError: true, Subject: GapSubject.Rendering }) ? ", not judged" : "");
+    private static string DescribeResult(ManifestModel model) =>
+        DescribeAnalyzedWorkloads(model)
+        + (model.Gaps.Any(g => g is { IsError: true, Subject: GapSubject.Rendering }) ? ", not judged" : "");
 
-    private static (string, string) Application(string name, int count, string? release = null) =>
+    private static (string, string) CreateApplication(string name, int count, string? release = null) =>
         (
             $"apps/{name}.yaml",
             Argo
@@ -69,27 +72,27 @@ public sealed class DeploymentTests
     [InlineData("prod-portal", "dev-portal", "prod-portal 3")]
     [InlineData("desk-prod1", "desk-dev1", "desk-prod1 3")]
     public void One_chart_serves_all_services_of_an_environment(string one, string other, string judged) =>
-        Assert.Equal(judged, Judged(Read([.. Chart, Application(one, 3), Application(other, 2)])));
+        Assert.Equal(judged, DescribeAnalyzedWorkloads(Read([.. Chart, CreateApplication(one, 3), CreateApplication(other, 2)])));
 
     [Fact]
-    public void Each_region_of_production_that_differs_is_judged() =>
+    public void Each_distinct_production_region_is_analyzed() =>
         Assert.Equal(
             "desk 3; k8s@prod-us desk 2",
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
-                    Application("prod-ap", 3, "desk"),
-                    Application("prod-eu", 3, "desk"),
-                    Application("prod-us", 2, "desk"),
+                    CreateApplication("prod-ap", 3, "desk"),
+                    CreateApplication("prod-eu", 3, "desk"),
+                    CreateApplication("prod-us", 2, "desk"),
                 ])
             )
         );
 
     [Fact]
-    public void What_a_controller_deploys_is_judged_beside_values_that_only_say_production() =>
+    public void A_controller_deployment_is_analyzed_in_addition_to_a_production_values_file() =>
         Assert.Equal(
             "desk 3; k8s@desk desk 2",
-            Judged(Read([.. Chart, Application("desk", 2), ("chart/values-prod.yaml", "count: 3")]))
+            DescribeAnalyzedWorkloads(Read([.. Chart, CreateApplication("desk", 2), ("chart/values-prod.yaml", "count: 3")]))
         );
 
     [Theory]
@@ -109,26 +112,29 @@ public sealed class DeploymentTests
     [InlineData("install.sh", "helm upgrade --install a chart -n prod --set count=2", "a 2")]
     [InlineData("deploy.sh", "helm upgrade --install a chart --set count=2", "a 2")]
     [InlineData("try.sh", "helm upgrade --install a chart --set count=2", "desk 1")]
-    public void What_changes_production_is_found_wherever_it_lies(string path, string text, string judged) =>
-        Assert.Equal(judged, Judged(Read([.. Chart, (path, text)])));
+    public void Production_overrides_are_found_in_any_folder(string path, string text, string judged) =>
+        Assert.Equal(judged, DescribeAnalyzedWorkloads(Read([.. Chart, (path, text)])));
 
     [Theory]
     [InlineData("test", "desk 1")]
     [InlineData("examples", "desk 1")]
     [InlineData("extra", "desk 1, probe 1")]
-    public void What_tests_a_chart_is_not_deployed_with_it(string folder, string judged) =>
-        Assert.Equal(judged, Judged(Read([.. Chart, ($"chart/{folder}/all.yaml", Deployment("probe", "1"))])));
+    public void Chart_tests_are_not_deployed_with_the_chart(string folder, string judged) =>
+        Assert.Equal(
+            judged,
+            DescribeAnalyzedWorkloads(Read([.. Chart, ($"chart/{folder}/all.yaml", CreateDeployment("probe", "1"))]))
+        );
 
     [Theory]
     [InlineData("-prod")]
     [InlineData("")]
-    public void A_file_of_values_for_each_service_runs_them_all(string environment) =>
+    public void One_values_file_per_service_deploys_all_services(string environment) =>
         Assert.Equal(
             "cart 1, till 2",
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
-                    ("chart/templates/desk.yaml", Deployment("{{ .Values.name | default `any` }}", "{{ .Values.count }}")),
+                    ("chart/templates/desk.yaml", CreateDeployment("{{ .Values.name | default `any` }}", "{{ .Values.count }}")),
                     ($"chart/values-cart{environment}.yaml", "name: cart"),
                     ($"chart/values-till{environment}.yaml", "name: till\ncount: 2"),
                 ])
@@ -136,27 +142,33 @@ public sealed class DeploymentTests
         );
 
     [Fact]
-    public void A_program_that_only_plain_manifests_run_is_not_lost_with_their_twins() =>
+    public void A_workload_defined_only_in_plain_manifests_is_kept_when_a_chart_replaces_the_others() =>
         Assert.Equal(
             "desk 3, shelf 1",
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
                     ("chart/values-prod.yaml", "count: 3"),
-                    ("plain/desk.yaml", Deployment("desk", "1")),
-                    ("plain/shelf.yaml", Deployment("shelf", "1")),
+                    ("plain/desk.yaml", CreateDeployment("desk", "1")),
+                    ("plain/shelf.yaml", CreateDeployment("shelf", "1")),
                 ])
             )
         );
 
     [Fact]
-    public void A_required_value_that_is_missing_is_a_gap_and_loses_no_workload()
+    public void A_missing_required_value_is_a_gap_and_drops_no_workload()
     {
         var model = Read([
             .. Chart,
-            ("chart/templates/desk.yaml", Deployment("desk", "1") + "  minReadySeconds: {{ required `Say it` .Values.wait }}"),
+            (
+                "chart/templates/desk.yaml",
+                CreateDeployment("desk", "1") + "  minReadySeconds: {{ required `Say it` .Values.wait }}"
+            ),
         ]);
-        Assert.Equal(("desk 1", "Helm: execution error: Say it."), (Judged(model), Assert.Single(model.Gaps).Reason));
+        Assert.Equal(
+            ("desk 1", "Helm: execution error: Say it."),
+            (DescribeAnalyzedWorkloads(model), Assert.Single(model.Gaps).Reason)
+        );
     }
 
     [Theory]
@@ -167,11 +179,15 @@ public sealed class DeploymentTests
     [InlineData("values-staging.yaml", "Production", "desk 1")]
     [InlineData("values-staging.yaml", "staging", "desk 3")]
     [InlineData("values-ha.yaml", "ha", "desk 3")]
-    public void The_values_of_the_environment_are_judged_and_else_the_default(string file, string environment, string judged)
+    public void The_environment_values_are_analyzed_with_the_default_values_as_fallback(
+        string file,
+        string environment,
+        string judged
+    )
     {
         var model = Read([.. Chart, ("chart/" + file, "count: 3")], environment);
 
-        Assert.Equal(judged, Judged(model));
+        Assert.Equal(judged, DescribeAnalyzedWorkloads(model));
         Assert.Single(model.Targets, t => t.IsVariant);
     }
 
@@ -238,11 +254,11 @@ public sealed class DeploymentTests
         "helmGlobals: { chartHome: . }\nhelmCharts: [{ name: chart, releaseName: a, valuesInline: { count: 9 } }]\nnamePrefix: x-",
         "x-a 9"
     )]
-    public void What_chooses_a_chart_says_its_release_and_values(string path, string text, string judged)
+    public void The_file_that_selects_a_chart_provides_its_release_name_and_values(string path, string text, string judged)
     {
         var model = Read([.. Chart, (path, text)]);
 
-        Assert.Equal(judged, Judged(model));
+        Assert.Equal(judged, DescribeAnalyzedWorkloads(model));
         Assert.Empty(model.Gaps);
     }
 
@@ -263,8 +279,11 @@ public sealed class DeploymentTests
     [InlineData("helm upgrade a chart -f more/four.yaml --set ${{ inputs.all }}", "a 4")]
     [InlineData("helm upgrade a chart -f more/four.yaml --dry-run=server", "desk 1")]
     [InlineData("helm template a chart -f more/four.yaml", "desk 1")]
-    public void A_command_is_read_as_pipelines_write_it(string command, string judged) =>
-        Assert.Equal(judged, Judged(Read([.. Chart, (".github/workflows/ship.yml", $"steps:\n  - run: >\n      {command}\n")])));
+    public void Commands_are_read_in_the_forms_that_pipelines_use(string command, string judged) =>
+        Assert.Equal(
+            judged,
+            DescribeAnalyzedWorkloads(Read([.. Chart, (".github/workflows/ship.yml", $"steps:\n  - run: >\n      {command}\n")]))
+        );
 
     [Theory]
     [InlineData("VALUES=more/four.yaml\nhelm upgrade a chart -f $VALUES", "a 4")]
@@ -291,10 +310,14 @@ public sealed class DeploymentTests
         "a 4",
         "azure-pipelines.yml"
     )]
-    public void A_variable_in_a_path_is_followed_or_nothing_passes(string text, string verdict, string path = "ship.sh") =>
+    public void A_variable_in_a_path_is_resolved_or_the_result_is_inconclusive(
+        string text,
+        string verdict,
+        string path = "ship.sh"
+    ) =>
         Assert.Equal(
             verdict,
-            Verdict(Read([.. Chart, ("sites/eu.yaml", "count: 2"), ("sites/us.yaml", "count: 3"), (path, text)]))
+            DescribeResult(Read([.. Chart, ("sites/eu.yaml", "count: 2"), ("sites/us.yaml", "count: 3"), (path, text)]))
         );
 
     [Theory]
@@ -304,30 +327,36 @@ public sealed class DeploymentTests
     [InlineData("kubectl apply -k small --dry-run=server", "desk 3; k8s@small desk 1")]
     [InlineData("kubectl kustomize small > all.txt", "desk 3; k8s@small desk 1")]
     public void A_command_chooses_an_overlay(string command, string judged) =>
-        Assert.Equal(judged, Judged(Read([.. Base, Overlay("large", 3), Overlay("small", 1), ("ship.sh", command)])));
+        Assert.Equal(
+            judged,
+            DescribeAnalyzedWorkloads(Read([.. Base, CreateOverlay("large", 3), CreateOverlay("small", 1), ("ship.sh", command)]))
+        );
 
     [Theory]
     [InlineData("prod-us", "desk 1")]
     [InlineData("prod-eu", "desk 3")]
     public void An_environment_may_have_a_name_of_several_words(string environment, string judged) =>
-        Assert.Equal(judged, Judged(Read([.. Base, Overlay("prod-eu", 3), Overlay("prod-us", 1)], environment)));
+        Assert.Equal(
+            judged,
+            DescribeAnalyzedWorkloads(Read([.. Base, CreateOverlay("prod-eu", 3), CreateOverlay("prod-us", 1)], environment))
+        );
 
     [Theory]
     [InlineData("keda.sh/v1alpha1", "desk 1, more 1", GapKind.Unread)]
     [InlineData("acme.example/v1/Pool", "desk 1", GapKind.Unread)]
     [InlineData("monitoring.coreos.com/v1", "desk 1", GapKind.Note)]
     [InlineData("networking.k8s.io/v1beta1", "desk 1", null)]
-    public void What_is_assumed_of_the_API_of_an_operator_is_told(string api, string judged, GapKind? kind)
+    public void An_assumption_about_an_operator_API_is_reported(string api, string judged, GapKind? kind)
     {
         var model = Read([
             .. Chart,
             (
                 "chart/templates/more.yaml",
-                $"{{{{ if .Capabilities.APIVersions.Has `{api}` }}}}\n{Deployment("more", "1")}{{{{ end }}}}"
+                $"{{{{ if .Capabilities.APIVersions.Has `{api}` }}}}\n{CreateDeployment("more", "1")}{{{{ end }}}}"
             ),
         ]);
 
-        Assert.Equal((judged, kind), (Judged(model), model.Gaps.SingleOrDefault()?.Kind));
+        Assert.Equal((judged, kind), (DescribeAnalyzedWorkloads(model), model.Gaps.SingleOrDefault()?.Kind));
     }
 
     [Theory]
@@ -381,17 +410,20 @@ public sealed class DeploymentTests
     [InlineData("kustomization.yaml", "resources: ['https://example.com/more.yaml']", "desk 1")]
     [InlineData("helmfile.yaml", "helmfiles: ['git::https://example.com/all.git@part.yaml']", "desk 1, not judged")]
     [InlineData("helmfile.yaml", "releases: [{ name: a, chart: chart, jsonPatches: [{}] }]", "a 1, not judged")]
-    public void What_is_not_read_and_may_change_a_count_lets_nothing_pass(string path, string text, string verdict) =>
-        Assert.Equal(verdict, Verdict(Read([.. Chart, (path, text)])));
+    public void Unread_input_that_may_change_a_replica_count_makes_the_result_inconclusive(
+        string path,
+        string text,
+        string verdict
+    ) => Assert.Equal(verdict, DescribeResult(Read([.. Chart, (path, text)])));
 
     [Fact]
     public void A_plug_in_of_another_environment_does_not_count() =>
         Assert.Equal(
             "desk 3",
-            Verdict(
+            DescribeResult(
                 Read([
                     .. Chart,
-                    Application("desk-prod", 3, "desk"),
+                    CreateApplication("desk-prod", 3, "desk"),
                     (
                         "app.yaml",
                         Argo + "kind: Application\nmetadata: { name: desk-dev }\nspec: { source: { path: chart, plugin: {} } }"
@@ -404,10 +436,10 @@ public sealed class DeploymentTests
     [InlineData("parts/desk.yaml", "parts/*.yaml", "a 2")]
     [InlineData("parts/helmfile.yaml", "{ path: parts/helmfile.yaml, values: [count: 3] }", "a 3")]
     [InlineData("parts/desk.yaml", "helmfile.yaml", "desk 1, not judged")]
-    public void A_Helmfile_nests_others(string path, string entry, string verdict) =>
+    public void A_Helmfile_can_include_other_Helmfiles(string path, string entry, string verdict) =>
         Assert.Equal(
             verdict,
-            Verdict(
+            DescribeResult(
                 Read([
                     .. Chart,
                     ("helmfile.yaml", $"helmfiles: [{entry}]"),
@@ -441,7 +473,7 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("test", false)]
     [InlineData("cloud", true)]
-    public void The_cluster_on_which_a_chart_is_tested_is_none_of_the_system(string folder, bool isRead) =>
+    public void A_cluster_used_for_chart_tests_is_not_part_of_the_system(string folder, bool isRead) =>
         Assert.Equal(
             isRead,
             Read([
@@ -458,10 +490,10 @@ public sealed class DeploymentTests
     [InlineData("command: upgrade, valueFile: more/four.yaml, overrideValues: 'tag=$(tag)'", "a 4")]
     [InlineData("command: install, namespace: prod, arguments: --set count=2", "a 2")]
     [InlineData("command: package, valueFile: more/four.yaml", "desk 1")]
-    public void The_task_of_Azure_Pipelines_is_a_command(string inputs, string judged) =>
+    public void An_Azure_Pipelines_task_is_read_as_a_command(string inputs, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
                     (
@@ -488,7 +520,7 @@ public sealed class DeploymentTests
         0
     )]
     [InlineData("generators: [{ list: { elements: [{}] } }]", "fileParameters: [{ name: count, path: n }]", "a 1", 1)]
-    public void A_set_of_applications_says_its_values_or_is_a_gap(string generators, string helm, string judged, int gaps)
+    public void An_ApplicationSet_provides_its_values_or_is_a_gap(string generators, string helm, string judged, int gaps)
     {
         var model = Read([
             .. Chart,
@@ -498,18 +530,22 @@ public sealed class DeploymentTests
             ),
         ]);
 
-        Assert.Equal((judged, gaps), (Judged(model), model.Gaps.Length));
+        Assert.Equal((judged, gaps), (DescribeAnalyzedWorkloads(model), model.Gaps.Length));
     }
 
     [Theory]
     [InlineData(".argocd-source.yaml", "a 5")]
     [InlineData(".argocd-source-a.yaml", "a 5")]
     [InlineData(".argocd-source-b.yaml", "a 2")]
-    public void A_file_beside_a_chart_overrides_its_application(string name, string judged) =>
+    public void A_file_next_to_a_chart_overrides_its_Application(string name, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
-                Read([.. Chart, Application("a", 2), ("chart/" + name, "helm: { parameters: [{ name: count, value: '5' }] }")])
+            DescribeAnalyzedWorkloads(
+                Read([
+                    .. Chart,
+                    CreateApplication("a", 2),
+                    ("chart/" + name, "helm: { parameters: [{ name: count, value: '5' }] }"),
+                ])
             )
         );
 
@@ -521,10 +557,10 @@ public sealed class DeploymentTests
         "a 6"
     )]
     [InlineData("chart: { spec: { chart: desk } }, values: { count: 3 }, valuesFrom: [{ kind: ConfigMap, name: c }]", "a 3")]
-    public void A_release_of_Flux_takes_its_values_in_order(string spec, string judged) =>
+    public void A_Flux_release_applies_its_values_in_order(string spec, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
                     ("chart/small.yaml", "count: 2"),
@@ -540,12 +576,12 @@ public sealed class DeploymentTests
     [InlineData("clusters/production/vars", "COUNT", "desk 2")]
     [InlineData("settings", "OTHER", "desk 3")]
     [InlineData("clusters/staging/vars", "COUNT", "desk unknown")]
-    public void A_default_of_Flux_counts_where_no_ConfigMap_can_set_the_variable(string folder, string variable, string judged) =>
+    public void A_Flux_default_applies_only_if_no_ConfigMap_can_set_the_variable(string folder, string variable, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
-                    ("apps/desk.yaml", Deployment("desk", "${COUNT:=3}")),
+                    ("apps/desk.yaml", CreateDeployment("desk", "${COUNT:=3}")),
                     (
                         folder + "/all.yaml",
                         $"{{ apiVersion: v1, kind: ConfigMap, metadata: {{ name: vars }}, data: {{ {variable}: '2' }} }}"
@@ -563,10 +599,10 @@ public sealed class DeploymentTests
     [InlineData("inherit: [{ template: usual }], values: [count: 2]", "a 2")]
     [InlineData("inherit: [{ template: usual, except: [values] }]", "a 1")]
     [InlineData("chart: ./chart, setString: [{ name: count, value: 3 }]", "a 3")]
-    public void A_release_of_a_Helmfile_inherits(string release, string judged) =>
+    public void A_Helmfile_release_inherits_settings(string release, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
                     (
@@ -580,10 +616,10 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("2", "a 2")]
     [InlineData("{{.COUNT}}", "a unknown")]
-    public void What_Skaffold_fills_in_is_unknown(string count, string judged) =>
+    public void Values_that_Skaffold_substitutes_are_unknown(string count, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
                     (
@@ -598,10 +634,10 @@ public sealed class DeploymentTests
     [InlineData("desk: { count: 3 }", "desk 3")]
     [InlineData("{ desk: { count: 3 }, banner: a, b: c, d: e }", "desk 3")]
     [InlineData("{ desk: { count: 3 }, a: b, c: d }", "desk 1")]
-    public void A_chart_knows_its_sub_charts_and_what_its_templates_ask_for(string values, string judged) =>
+    public void A_chart_provides_its_subcharts_and_the_data_that_its_templates_use(string values, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
                     ("all/Chart.yaml", "name: desk\ndependencies: [{ name: desk, repository: 'file://../chart' }]"),
@@ -617,13 +653,13 @@ public sealed class DeploymentTests
     [InlineData("dr", "desk 2; k8s@dr desk 3")]
     [InlineData("eu", "desk 2; k8s@eu desk 3")]
     [InlineData("prod-dr", "desk 3; k8s@prod desk 2")]
-    public void Production_is_judged_where_another_environment_is_built_on_it(string other, string judged) =>
+    public void Production_is_analyzed_even_if_another_environment_is_based_on_it(string other, string judged) =>
         Assert.Equal(
             judged,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Base,
-                    Overlay("prod", 2),
+                    CreateOverlay("prod", 2),
                     (other + "/kustomization.yaml", "resources: [../prod]\nreplicas: [{ name: desk, count: 3 }]"),
                 ])
             )
@@ -633,13 +669,13 @@ public sealed class DeploymentTests
     [InlineData("us", 1, "desk 3; k8s@us desk 1")]
     [InlineData("us", 3, "desk 3")]
     [InlineData("dev", 1, "desk 3")]
-    public void Overlays_side_by_side_for_which_no_name_speaks_are_each_judged(string other, int count, string judged) =>
-        Assert.Equal(judged, Judged(Read([.. Base, Overlay("eu", 3), Overlay(other, count)])));
+    public void Sibling_overlays_without_an_environment_name_are_each_analyzed(string other, int count, string judged) =>
+        Assert.Equal(judged, DescribeAnalyzedWorkloads(Read([.. Base, CreateOverlay("eu", 3), CreateOverlay(other, count)])));
 
     [Theory]
     [InlineData("all/charts/desk", "chart", "desk: { count: 2 }")]
     [InlineData("all/templates", "chart/templates", "count: 2")]
-    public void A_link_to_a_folder_of_the_tree_is_a_part_of_its_chart(string link, string target, string values)
+    public void A_symbolic_link_to_a_folder_in_the_tree_is_part_of_its_chart(string link, string target, string values)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links take a privilege there.");
         using var tree = new TempTree([
@@ -656,7 +692,7 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("distribute: [{ from: '*', to: { 'eu/a/*': 100 } }]", 1)]
     [InlineData("failover: [{ from: eu, to: us }]", 0)]
-    public void Calls_that_are_tied_to_localities_are_a_gap(string setting, int gaps) =>
+    public void Locality_based_routing_is_a_gap(string setting, int gaps) =>
         Assert.Equal(
             gaps,
             Read([
@@ -668,13 +704,13 @@ public sealed class DeploymentTests
         );
 
     [Fact]
-    public void Flux_says_which_overlay_is_production_and_fills_its_variables() =>
+    public void Flux_selects_the_production_overlay_and_substitutes_its_variables() =>
         Assert.Equal(
             "desk 5",
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Base,
-                    Overlay("blue", 2),
+                    CreateOverlay("blue", 2),
                     (
                         "green/kustomization.yaml",
                         "resources: [../base]\npatches: [{ target: { name: desk }, patch: 'spec: { replicas: \"${COUNT}\" }' }]"
@@ -688,19 +724,19 @@ public sealed class DeploymentTests
         );
 
     [Fact]
-    public void Bases_other_overlays_unused_components_and_files_left_over_are_not_judged()
+    public void Bases_other_overlays_unused_components_and_leftover_files_are_not_analyzed()
     {
         var model = Read([
             .. Base,
-            Overlay("prod", 3),
-            Overlay("dev", 1, "namePrefix: dev-\npatches: [{ path: gone.yaml }]"),
-            ("base/old.yaml", Deployment("old", "1")),
+            CreateOverlay("prod", 3),
+            CreateOverlay("dev", 1, "namePrefix: dev-\npatches: [{ path: gone.yaml }]"),
+            ("base/old.yaml", CreateDeployment("old", "1")),
             ("option/kustomization.yaml", "kind: Component\nresources: [extra.yaml]"),
-            ("option/extra.yaml", Deployment("extra", "1")),
-            ("stores/db.yaml", Deployment("db", "2")),
+            ("option/extra.yaml", CreateDeployment("extra", "1")),
+            ("stores/db.yaml", CreateDeployment("db", "2")),
         ]);
 
-        Assert.Equal("db 2, desk 3", Judged(model));
+        Assert.Equal("db 2, desk 3", DescribeAnalyzedWorkloads(model));
         Assert.Equal(
             [("base/old.yaml", GapKind.Note), ("option/extra.yaml", GapKind.Note)],
             model.Gaps.Select(g => (g.At.Path, g.Kind))
@@ -723,14 +759,17 @@ public sealed class DeploymentTests
     {
         var model = Read([.. Base, ("prod/kustomization.yaml", $"resources: [../base]\n{step}")]);
 
-        Assert.Equal((judged, "prod/kustomization.yaml:2"), (Judged(model), $"{Assert.Single(model.Gaps).At}"));
+        Assert.Equal(
+            (judged, "prod/kustomization.yaml:2"),
+            (DescribeAnalyzedWorkloads(model), $"{Assert.Single(model.Gaps).At}")
+        );
         Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("shelf", 1)]
     [InlineData("p-shelf", 0)]
-    public void A_host_that_a_prefix_leaves_behind_is_reported(string host, int gaps) =>
+    public void A_host_that_is_not_updated_after_a_name_prefix_is_reported(string host, int gaps) =>
         Assert.Equal(
             gaps,
             Read([
@@ -755,15 +794,15 @@ public sealed class DeploymentTests
     [InlineData("{{ (fromToml `a.b = 3`).a.b }}", "3")]
     [InlineData("{{ ternary 2 2 (empty $live) }}", "2")]
     [InlineData("{{ (dict \"a\" 2 \"b\" (randAlpha 4) | toYaml | fromYaml).a }}", "2")]
-    public void What_the_cluster_decides_is_unknown_and_nothing_else(string replicas, string count) =>
+    public void Only_values_that_depend_on_the_cluster_are_unknown(string replicas, string count) =>
         Assert.Equal(
             "desk " + count,
-            Judged(
+            DescribeAnalyzedWorkloads(
                 Read([
                     .. Chart,
                     (
                         "chart/templates/desk.yaml",
-                        "{{ $live := lookup \"apps/v1\" \"Deployment\" \"\" \"desk\" }}\n" + Deployment("desk", replicas)
+                        "{{ $live := lookup \"apps/v1\" \"Deployment\" \"\" \"desk\" }}\n" + CreateDeployment("desk", replicas)
                     ),
                 ])
             )
@@ -786,11 +825,14 @@ public sealed class DeploymentTests
     [InlineData("{{ define \"again\" }}{{ include \"again\" . }}{{ end }}{{ include \"again\" . }}", "nests deeper")]
     [InlineData("{{ range 4000 }}{{ range 4000 }}{{ end }}{{ end }}", "limit on evaluation steps")]
     [InlineData("{{ repeat 40000000 \"#\" | len }}", "limit on output size")]
-    public void A_template_that_fails_is_a_gap_at_its_line_and_the_others_go_on(string line, string reason)
+    public void A_failing_template_is_a_gap_at_its_line_and_the_others_are_rendered(string line, string reason)
     {
         var model = Read([.. Chart, ("chart/templates/wrong.yaml", "# first\n" + line)]);
 
-        Assert.Equal(("desk 1", "chart/templates/wrong.yaml:2"), (Judged(model), $"{Assert.Single(model.Gaps).At}"));
+        Assert.Equal(
+            ("desk 1", "chart/templates/wrong.yaml:2"),
+            (DescribeAnalyzedWorkloads(model), $"{Assert.Single(model.Gaps).At}")
+        );
         Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
     }
 
@@ -833,7 +875,7 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("true", "desk 1, desk-postgresql unknown")]
     [InlineData("false", "desk 1")]
-    public void A_dependency_that_is_not_here_is_a_gap_and_its_store_has_no_known_count(string isOn, string judged)
+    public void A_missing_chart_dependency_is_a_gap_and_its_store_has_an_unknown_replica_count(string isOn, string judged)
     {
         var model = Read([
             .. Chart,
@@ -843,12 +885,12 @@ public sealed class DeploymentTests
 
         Assert.Equal(
             (judged, bool.Parse(isOn)),
-            (Judged(model), model.Gaps.Any(g => g.Reason.Contains("'postgresql'", StringComparison.Ordinal)))
+            (DescribeAnalyzedWorkloads(model), model.Gaps.Any(g => g.Reason.Contains("'postgresql'", StringComparison.Ordinal)))
         );
     }
 
     [Fact]
-    public void A_count_from_a_packed_library_names_its_template_and_its_value()
+    public void A_replica_count_from_a_packaged_library_chart_cites_its_template_and_value()
     {
         using var tree = new TempTree([
             .. Chart,
@@ -858,7 +900,7 @@ public sealed class DeploymentTests
         TempTree.Write(Path.Join(tree.Outside, "Chart.yaml"), "{ name: parts, type: library }");
         TempTree.Write(
             Path.Join(tree.Outside, "templates/_all.tpl"),
-            "{{ define \"whole\" }}\n" + Deployment("desk", "{{ add1 .Values.count }}") + "{{ end }}"
+            "{{ define \"whole\" }}\n" + CreateDeployment("desk", "{{ add1 .Values.count }}") + "{{ end }}"
         );
         using (
             var packed = new GZipStream(File.Create(Path.Join(tree.Root, "chart/charts/parts-1.tgz")), CompressionLevel.Fastest)
@@ -871,7 +913,7 @@ public sealed class DeploymentTests
 
         Assert.Equal(
             "2 chart/templates/desk.yaml:1 chart/values.yaml:2",
-            $"{desk.Instances} {desk.InstancesAt.At} {desk.InstancesAt.At.ValueAt}"
+            $"{desk.Instances} {desk.InstancesAt.At} {desk.InstancesAt.At.ValuePosition}"
         );
     }
 }

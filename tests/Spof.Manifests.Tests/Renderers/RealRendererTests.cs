@@ -8,7 +8,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Tests.Renderers;
 
-/// <summary>What we make of a chart or overlay is what Helm and Kustomize make of it.</summary>
+/// <summary>Verifies that the rendering of a chart or overlay matches Helm and Kustomize.</summary>
 public sealed class RealRendererTests
 {
     private const string Base = """
@@ -37,11 +37,11 @@ public sealed class RealRendererTests
     private const string Pod =
         "patches:\n- target: { labelSelector: 'tier in (front, back)' }\n  patch: |\n    kind: Any\n    metadata: { name: any }\n    spec:\n      template:\n        spec: ";
 
-    private static readonly List<Value> Recorded = YamlConversion
+    private static readonly List<Value> Recorded = YamlValueConverter
         .Parse(File.ReadAllText(Path.Join(AppContext.BaseDirectory, "Renderers", "recorded.json")))[0]
         .Items;
 
-    /// <summary>One template a line.</summary>
+    /// <summary>Each line is one template.</summary>
     private static readonly string[] Expressions = """
         {{ range $k, $v := .Values.map }}{{ $k }}={{ $v }};{{ else }}none{{ end }}{{ range list }}x{{ else }}none{{ end }}
         {{ range $i, $n := until 5 }}{{ if eq $n 1 }}{{ continue }}{{ else if gt $n 3 }}{{ break }}{{ end }}{{ $i }}{{ end }}{{ range 2 }}{{ . }}{{ end }}
@@ -78,28 +78,35 @@ public sealed class RealRendererTests
 
     public static TheoryData<string> RecordedIds => [.. Recorded.Select(row => row["id"].Text!)];
 
-    /// <summary>Where versions of Helm disagree, the newest counts and a count is not known. Unlike <c>helm template</c> we assume a cluster, which knows its kinds.</summary>
+    /// <summary>
+    /// If Helm versions differ, the newest applies and a replica count is unknown. Unlike <c>helm template</c>, the renderer
+    /// assumes a cluster that knows its resource kinds.
+    /// </summary>
     [Theory]
     [MemberData(nameof(RecordedIds))]
-    public void A_recorded_trap_is_not_fallen_into(string id)
+    public void Recorded_edge_cases_are_rendered_correctly(string id)
     {
         var row = Recorded.Find(r => r["id"].Text == id)!;
         using var tree = new TempTree([.. row["files"].Entries.Select(f => (f.Key, f.Value.Text!))]);
         var arguments = row["args"].Items.ConvertAll(a => a.Text!);
 
-        var made = Rendered.ByUs(
-            Rendered.FilesIn(tree.Root),
+        var made = RenderResult.RenderBuiltIn(
+            RenderResult.ListFiles(tree.Root),
             arguments is [var overlay] ? overlay : "",
             new()
             {
-                Values = arguments is ["-f", var file] ? [file] : [],
-                Set = arguments is ["--set", var assignment] ? [assignment] : [],
+                ValuesFiles = arguments is ["-f", var file] ? [file] : [],
+                SetArguments = arguments is ["--set", var assignment] ? [assignment] : [],
             }
         );
 
         Assert.Equal(
-            row["truth"]["v4.2.0"].Or(row["truth"]).Items.Select(t => t.Text == "kind=false" ? "kind=true" : t.Text).Order(),
-            made.Objects.SelectMany(Summary).Order()
+            row["truth"]
+                ["v4.2.0"]
+                .DefaultIfNull(row["truth"])
+                .Items.Select(t => t.Text == "kind=false" ? "kind=true" : t.Text)
+                .Order(),
+            made.Objects.SelectMany(Summarize).Order()
         );
         Assert.All(made.Objects.Where(o => o.ObjectKind == "Deployment"), o =>
             Assert.Equal(row["truth"].Map is not null, o["spec"]["replicas"].Unknown is not null)
@@ -107,7 +114,7 @@ public sealed class RealRendererTests
     }
 
     [Fact]
-    public void The_language_and_its_functions_give_the_same_texts()
+    public void The_template_language_and_functions_produce_the_same_text_as_Helm()
     {
         using var tree = new TempTree(
             ("Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.2.3 }"),
@@ -167,7 +174,7 @@ public sealed class RealRendererTests
     [InlineData(
         "replacements: [{ source: { kind: ConfigMap, fieldPath: data.A }, targets: [{ select: { kind: Deployment }, options: { create: true }, fieldPaths: [spec.replicas] }] }]"
     )]
-    public void An_overlay_gives_the_same_objects(string change)
+    public void An_overlay_produces_the_same_objects_as_Kustomize(string change)
     {
         using var tree = new TempTree(
             ("base/all.yaml", Base),
@@ -179,11 +186,11 @@ public sealed class RealRendererTests
         AssertSame(tree, "over");
     }
 
-    /// <summary>With a schema of its own, Kustomize joins the lists that this names, and no others.</summary>
+    /// <summary>With a custom schema, Kustomize merges only the lists that the schema specifies.</summary>
     [Theory]
     [InlineData("openapi: { path: schema.yaml }")]
     [InlineData("")]
-    public void A_schema_says_how_lists_are_patched(string field)
+    public void A_schema_determines_how_lists_are_patched(string field)
     {
         const string Objects = """
             { apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: { name: a }, spec: { template: { spec: { containers: [CONTAINER] } } } }
@@ -209,23 +216,23 @@ public sealed class RealRendererTests
         AssertSame(tree, "");
     }
 
-    /// <summary>For trials on the repositories of others.</summary>
+    /// <summary>Supports manual runs on third-party repositories.</summary>
     [Fact]
-    public void All_in_a_tree_that_somebody_names_gives_the_same_objects()
+    public void All_charts_and_overlays_in_a_configured_folder_match_the_real_tools()
     {
         var root = Environment.GetEnvironmentVariable("SPOF_RENDER_TREE");
         Assert.SkipWhen(root is null, "SPOF_RENDER_TREE names no folder.");
-        var files = Rendered.FilesIn(root);
+        var files = RenderResult.ListFiles(root);
 
         var units = (
             from path in files.Paths
             where
-                (KustomizeBuild.IsKustomization(path) || RootedPath.FileName(path) == Chart.FileName)
-                && !Chart.IsPart(path, files)
-            let folder = RootedPath.Folder(path)
-            let real = Rendered.ByTheRealTool(Path.Join(root, folder))
+                (KustomizeBuilder.IsKustomization(path) || RepositoryPath.GetFileName(path) == HelmChart.FileName)
+                && !HelmChart.IsChartInternalFile(path, files)
+            let folder = RepositoryPath.GetFolder(path)
+            let real = RenderResult.RenderWithRealTool(Path.Join(root, folder))
             where real is not null
-            select Rendered.ByUs(files, folder).DifferencesFrom(real).Select(d => $"\n{folder} {d}").ToList()
+            select RenderResult.RenderBuiltIn(files, folder).FindDifferencesFrom(real).Select(d => $"\n{folder} {d}").ToList()
         ).ToList();
 
         Assert.True(
@@ -236,13 +243,16 @@ public sealed class RealRendererTests
 
     private static void AssertSame(TempTree tree, string folder)
     {
-        var real = Rendered.ByTheRealTool(Path.Join(tree.Root, folder));
+        var real = RenderResult.RenderWithRealTool(Path.Join(tree.Root, folder));
         Assert.NotEmpty(real ?? []);
-        var differences = string.Join('\n', Rendered.ByUs(Rendered.FilesIn(tree.Root), folder).DifferencesFrom(real!));
+        var differences = string.Join(
+            '\n',
+            RenderResult.RenderBuiltIn(RenderResult.ListFiles(tree.Root), folder).FindDifferencesFrom(real!)
+        );
         Assert.True(differences.Length == 0, differences);
     }
 
-    private static IEnumerable<string> Summary(Value item) =>
+    private static IEnumerable<string> Summarize(Value item) =>
         item.ObjectKind switch
         {
             "Service" => [$"service {item.Name}"],

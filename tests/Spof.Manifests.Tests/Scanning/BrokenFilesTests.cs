@@ -2,13 +2,13 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Scanning;
 
-/// <summary>What is certainly a manifest and cannot be read is an error; broken text that is none is not.</summary>
+/// <summary>Verifies that an unreadable file is an error only if it is certainly a manifest.</summary>
 public sealed class BrokenFilesTests
 {
     private const string Pod =
         "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [ { name: m, image: i } ] }\n";
 
-    private static Gap OnlyGap(params (string Path, string Text)[] files)
+    private static Gap ReadSingleGap(params (string Path, string Text)[] files)
     {
         using var tree = new TempTree(files);
         return Assert.Single(tree.Read().Gaps);
@@ -21,7 +21,7 @@ public sealed class BrokenFilesTests
     [InlineData("docker-compose.override.yml")]
     public void A_Compose_file_with_a_syntax_error_is_an_error_at_its_line(string path)
     {
-        var gap = OnlyGap((path, "services:\n  web:\n    image: nginx\n  broken: [\n"));
+        var gap = ReadSingleGap((path, "services:\n  web:\n    image: nginx\n  broken: [\n"));
 
         Assert.True(gap.IsError);
         Assert.Equal(path, gap.At.Path);
@@ -39,7 +39,7 @@ public sealed class BrokenFilesTests
     [InlineData("# only a comment\n", 1, "the file is empty")]
     public void A_Compose_file_without_services_is_an_error(string text, int line, string reason)
     {
-        var gap = OnlyGap(("docker-compose.yml", text));
+        var gap = ReadSingleGap(("docker-compose.yml", text));
 
         Assert.True(gap.IsError);
         Assert.Equal(line, gap.At.Line);
@@ -52,15 +52,15 @@ public sealed class BrokenFilesTests
     [InlineData("services: {a: ")]
     public void A_Compose_file_of_20_000_nested_maps_is_an_error(string open)
     {
-        var gap = OnlyGap(("compose.yaml", string.Concat(Enumerable.Repeat(open, 20_000)) + new string('}', 20_000)));
+        var gap = ReadSingleGap(("compose.yaml", string.Concat(Enumerable.Repeat(open, 20_000)) + new string('}', 20_000)));
 
         Assert.True(gap.IsError);
     }
 
     [Fact]
-    public void A_part_of_a_Compose_project_that_defines_only_volumes_is_listed_and_no_error()
+    public void A_Compose_file_that_defines_only_volumes_is_listed_and_is_not_an_error()
     {
-        var gap = OnlyGap(("docker-compose.volumes.yml", "version: '3'\nvolumes: { data: {} }\n"));
+        var gap = ReadSingleGap(("docker-compose.volumes.yml", "version: '3'\nvolumes: { data: {} }\n"));
 
         Assert.False(gap.IsError);
         Assert.Contains("defines no services", gap.Reason, StringComparison.Ordinal);
@@ -69,16 +69,20 @@ public sealed class BrokenFilesTests
     [Fact]
     public void A_template_of_a_Compose_file_is_listed_as_not_rendered()
     {
-        var gap = OnlyGap(("docker-compose.yml", "services:\n{{ range .Services }}\n  {{ .Name }}:\n    image: x\n{{ end }}\n"));
+        var gap = ReadSingleGap(
+            ("docker-compose.yml", "services:\n{{ range .Services }}\n  {{ .Name }}:\n    image: x\n{{ end }}\n")
+        );
 
         Assert.False(gap.IsError);
         Assert.Contains("not rendered", gap.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_workflow_with_the_name_of_a_Compose_file_is_no_error()
+    public void A_workflow_with_a_Compose_file_name_is_not_an_error()
     {
-        var gap = OnlyGap((".github/workflows/docker-compose.yml", "name: ci\non: push\njobs: { build: { runs-on: x } }\n"));
+        var gap = ReadSingleGap(
+            (".github/workflows/docker-compose.yml", "name: ci\non: push\njobs: { build: { runs-on: x } }\n")
+        );
 
         Assert.False(gap.IsError);
     }
@@ -106,7 +110,7 @@ public sealed class BrokenFilesTests
     [InlineData("a.yaml", "color: blue\n---\napiVersion: v1\nkind: Pod\nmetadata: [\n")]
     public void A_broken_file_with_the_header_of_an_object_is_an_error(string path, string text)
     {
-        var gap = OnlyGap((path, text));
+        var gap = ReadSingleGap((path, text));
 
         Assert.True(gap.IsError);
         Assert.Equal(path, gap.At.Path);
@@ -119,16 +123,16 @@ public sealed class BrokenFilesTests
     )]
     public void An_object_without_a_readable_header_is_an_error(string text)
     {
-        var gap = OnlyGap(("a.yaml", text));
+        var gap = ReadSingleGap(("a.yaml", text));
 
         Assert.True(gap.IsError);
         Assert.Contains("apiVersion and kind", gap.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Broken_YAML_beside_manifests_is_listed_and_no_error()
+    public void Broken_YAML_next_to_manifests_is_listed_and_is_not_an_error()
     {
-        var gap = OnlyGap(("deploy/a.yaml", Pod), ("deploy/b.yaml", "spec: [\n"));
+        var gap = ReadSingleGap(("deploy/a.yaml", Pod), ("deploy/b.yaml", "spec: [\n"));
 
         Assert.False(gap.IsError);
         Assert.Equal("deploy/b.yaml", gap.At.Path);
@@ -139,7 +143,7 @@ public sealed class BrokenFilesTests
     [InlineData("i18n/en.yml", "hello: \"x\n")]
     [InlineData("deploy/settings.json", "{ // comment\n \"a\": 1 }")]
     [InlineData("docs/data.json", "{ \"kind\": \"page\", ")]
-    public void Broken_text_elsewhere_is_passed_over(string path, string text)
+    public void Broken_text_in_other_folders_is_skipped(string path, string text)
     {
         using var tree = new TempTree(("deploy/a.yaml", Pod), (path, text));
 

@@ -10,10 +10,10 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Scanning;
 
-/// <summary>All evaluators draw from one budget. The inputs are small, and so is the budget.</summary>
+/// <summary>Verifies that all evaluators share one step budget. The tests use small inputs and a small budget.</summary>
 public sealed class BudgetTests
 {
-    /// <summary>400,000 steps for the scan, so 100,000 for the first unit.</summary>
+    /// <summary>Allows 400,000 steps for the scan, and therefore 100,000 for the first unit.</summary>
     private const double Small = 0.01;
 
     private const string Deployment = """
@@ -35,17 +35,17 @@ public sealed class BudgetTests
     [InlineData("replace $part `` $text")]
     [InlineData("splitList $part $text")]
     [InlineData("trimAll $part $text")]
-    public void A_search_pays_for_the_text_times_the_part(string call)
+    public void A_search_costs_the_text_length_times_the_pattern_length(string call)
     {
         AssertStoppedOnlyAt(100, 10_000, length =>
-            Chart("a", "{{ $text := repeat 20000 `a` }}{{ $part := repeat " + length + " `b` }}{{ $_ := " + call + " }}")
+            CreateChart("a", "{{ $text := repeat 20000 `a` }}{{ $part := repeat " + length + " `b` }}{{ $_ := " + call + " }}")
         );
     }
 
     [Fact]
-    public void A_replacement_pays_for_its_result() =>
+    public void A_replacement_costs_the_length_of_its_result() =>
         AssertStoppedOnlyAt(10, 1000, length =>
-            Chart("a", "{{ $_ := regexReplaceAll `a` (repeat 2000 `a`) (repeat " + length + " `b`) }}")
+            CreateChart("a", "{{ $_ := regexReplaceAll `a` (repeat 2000 `a`) (repeat " + length + " `b`) }}")
         );
 
     [Theory]
@@ -53,13 +53,15 @@ public sealed class BudgetTests
     [InlineData("nospace")]
     [InlineData("quote")]
     [InlineData("toJson")]
-    public void A_function_that_handles_single_characters_pays_for_each(string function) =>
-        AssertStoppedOnlyAt(1000, 250_000, length => Chart("a", "{{ $_ := repeat " + length + " `a` | " + function + " }}"));
+    public void A_character_by_character_function_is_charged_per_character(string function) =>
+        AssertStoppedOnlyAt(1000, 250_000, length =>
+            CreateChart("a", "{{ $_ := repeat " + length + " `a` | " + function + " }}")
+        );
 
     [Fact]
-    public void A_variable_pays_for_the_variables_that_the_search_passes() =>
+    public void A_variable_lookup_is_charged_for_each_variable_that_it_scans() =>
         AssertStoppedOnlyAt(1, 1000, count =>
-            Chart(
+            CreateChart(
                 "a",
                 "{{ $first := 1 }}" + Repeat(count, i => "{{ $v" + i + " := 1 }}") + "{{ range 2000 }}{{ $_ := $first }}{{ end }}"
             )
@@ -67,14 +69,17 @@ public sealed class BudgetTests
 
     [Fact]
     public void The_templates_of_a_chart_share_its_steps() =>
-        AssertStoppedOnlyAt(2, 3, count => Chart("a", [.. Enumerable.Repeat(Loop, count)]));
+        AssertStoppedOnlyAt(2, 3, count => CreateChart("a", [.. Enumerable.Repeat(Loop, count)]));
 
     [Fact]
     public void Templates_that_resume_after_a_stop_leave_steps_for_other_charts()
     {
         var model = Read(
             Small,
-            [.. Chart("a", [.. Enumerable.Repeat(LongLoop, 50)]), .. Chart("b", "{{ range 10000 }}{{ end }}" + Deployment)]
+            [
+                .. CreateChart("a", [.. Enumerable.Repeat(LongLoop, 50)]),
+                .. CreateChart("b", "{{ range 10000 }}{{ end }}" + Deployment),
+            ]
         );
 
         Assert.All(model.Gaps, gap => Assert.StartsWith("a/", gap.At.Path, StringComparison.Ordinal));
@@ -84,14 +89,14 @@ public sealed class BudgetTests
 
     [Fact]
     public void All_charts_share_the_steps_of_the_scan() =>
-        AssertStoppedOnlyAt(5, 8, count => Enumerable.Range(0, count).SelectMany(i => Chart($"c{i}", Loop)));
+        AssertStoppedOnlyAt(5, 8, count => Enumerable.Range(0, count).SelectMany(i => CreateChart($"c{i}", Loop)));
 
     [Fact]
-    public void Many_charts_at_the_limit_leave_steps_for_a_small_one()
+    public void Many_charts_at_the_limit_leave_steps_for_a_small_chart()
     {
-        var expensive = Enumerable.Range(0, 12).SelectMany(i => Chart($"c{i}", LongLoop));
+        var expensive = Enumerable.Range(0, 12).SelectMany(i => CreateChart($"c{i}", LongLoop));
 
-        var model = Read(Small, [.. expensive, .. Chart("z", Deployment)]);
+        var model = Read(Small, [.. expensive, .. CreateChart("z", Deployment)]);
 
         Assert.Equal(12, model.Gaps.Count(gap => gap.IsOverLimit));
         Assert.Equal("web", Assert.Single(model.Targets.SelectMany(target => target.Workloads)).Name);
@@ -102,22 +107,28 @@ public sealed class BudgetTests
     {
         var model = Read(
             Small,
-            [.. Chart("a", Deployment, "{{ if .Values.loops }}" + LongLoop + "{{ end }}"), ("a/values-dev.yaml", "loops: true")]
+            [
+                .. CreateChart("a", Deployment, "{{ if .Values.loops }}" + LongLoop + "{{ end }}"),
+                ("a/values-dev.yaml", "loops: true"),
+            ]
         );
 
         Assert.Equal("a/values-dev.yaml", Assert.Single(model.Gaps, gap => gap.IsOverLimit).At.Path);
     }
 
     [Fact]
-    public void Each_rendered_object_pays_for_its_analysis() =>
+    public void Each_rendered_object_is_charged_for_its_analysis() =>
         AssertStoppedOnlyAt(100, 400, count =>
-            Chart("a", "{{ range " + count + " }}\n---\napiVersion: v1\nkind: Service\nmetadata:\n  name: s{{ . }}\n{{ end }}")
+            CreateChart(
+                "a",
+                "{{ range " + count + " }}\n---\napiVersion: v1\nkind: Service\nmetadata:\n  name: s{{ . }}\n{{ end }}"
+            )
         );
 
     [Fact]
-    public void A_packed_chart_pays_for_its_unpacked_size()
+    public void A_packaged_chart_is_charged_for_its_unpacked_size()
     {
-        using var tree = new TempTree([.. Chart("a", Deployment), ("a/charts/sub.tgz", "")]);
+        using var tree = new TempTree([.. CreateChart("a", Deployment), ("a/charts/sub.tgz", "")]);
         using (
             var archive = new TarWriter(
                 new GZipStream(File.Create(Path.Join(tree.Root, "a/charts/sub.tgz")), CompressionLevel.Optimal)
@@ -140,17 +151,17 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void A_rename_pays_for_every_object_and_its_earlier_names() =>
+    public void A_rename_is_charged_for_every_object_and_its_earlier_names() =>
         AssertStoppedOnlyAt(5, 100, count =>
-            Overlay(20, "transformers:\n" + Repeat(count, _ => "- |\n  kind: PrefixTransformer\n  prefix: x\n"))
+            CreateOverlay(20, "transformers:\n" + Repeat(count, _ => "- |\n  kind: PrefixTransformer\n  prefix: x\n"))
         );
 
     [Theory]
     [InlineData(249, false)]
     [InlineData(1000, true)]
-    public void A_rename_cannot_create_a_name_of_any_length(int length, bool isRefused)
+    public void A_rename_cannot_create_an_arbitrarily_long_name(int length, bool isRefused)
     {
-        var model = Read(1, [.. Overlay(1, "nameSuffix: " + new string('x', length))]);
+        var model = Read(1, [.. CreateOverlay(1, "nameSuffix: " + new string('x', length))]);
 
         Assert.Equal(
             isRefused,
@@ -159,7 +170,7 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void Stacks_that_find_the_budget_empty_are_gaps_and_not_internal_errors()
+    public void Stacks_read_after_the_budget_is_exhausted_are_gaps_and_not_internal_errors()
     {
         const string Stack = "AWSTemplateFormatVersion: '2010-09-09'\nResources: { Queue: { Type: AWS::SQS::Queue } }";
 
@@ -170,18 +181,18 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void A_selector_pays_for_each_pattern() =>
+    public void A_selector_is_charged_for_each_pattern() =>
         AssertStoppedOnlyAt(2, 20, count =>
-            Overlay(
+            CreateOverlay(
                 1,
                 "replacements:\n- sourceValue: x\n  targets:\n" + Repeat(count, i => $"  - select: {{ name: 'n{i}.*' }}\n")
             )
         );
 
     [Fact]
-    public void A_patch_pays_for_what_it_copies() =>
+    public void A_patch_is_charged_for_the_data_that_it_copies() =>
         AssertStoppedOnlyAt(5, 12, count =>
-            Overlay(
+            CreateOverlay(
                 1,
                 "patches:\n- target: { kind: Deployment }\n  patch: |\n"
                     + Repeat(count, i => $"    - {{ op: copy, from: /spec, path: /spec/x{i} }}\n")
@@ -189,7 +200,7 @@ public sealed class BudgetTests
         );
 
     [Fact]
-    public void Loops_in_CloudFormation_pay_for_each_entry() => AssertStoppedOnlyAt(5, 30, count =>
+    public void CloudFormation_loops_are_charged_for_each_entry() => AssertStoppedOnlyAt(5, 30, count =>
         {
             var items = string.Join(", ", Enumerable.Range(0, count).Select(i => $"n{i}"));
             var template = $$"""
@@ -215,7 +226,7 @@ public sealed class BudgetTests
             locals { cells = [for a in range(1000) : [for b in range(1000) : a]] }
             resource "aws_db_instance" "db" { count = length(local.cells) }
             """;
-        var chart = Chart("a", Loop, Loop).ToArray();
+        var chart = CreateChart("a", Loop, Loop).ToArray();
 
         Assert.Empty(Read(Small, chart).Gaps);
         Assert.Contains(Read(Small, [.. chart, ("infra/main.tf", Module)]).Gaps, gap =>
@@ -224,7 +235,7 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void YAML_aliases_pay_for_the_text_that_they_stand_for() =>
+    public void YAML_aliases_are_charged_for_their_expanded_text() =>
         AssertStoppedOnlyAt(10, 200, count =>
             [
                 (
@@ -235,11 +246,11 @@ public sealed class BudgetTests
         );
 
     [Fact]
-    public void The_steps_grow_with_the_input_but_not_with_links_to_it()
+    public void The_budget_grows_with_the_input_but_not_with_symbolic_links_to_it()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need a privilege.");
         using var tree = new TempTree([
-            .. Chart("a", Loop, Loop, Loop),
+            .. CreateChart("a", Loop, Loop, Loop),
             ("data/first.yaml", "text: " + new string('x', 100_000)),
         ]);
         bool IsStopped() => tree.Read(options => options with { Budget = new(Small) }).Gaps.Any(gap => gap.IsOverLimit);
@@ -257,13 +268,13 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void A_refused_amount_is_not_taken_from_the_scan()
+    public void A_rejected_charge_is_not_deducted_from_the_scan_budget()
     {
         var scan = new ScanBudget(Small);
         var before = scan.StepsLeft;
-        var unit = new ManifestBudget(scan, cancellation: TestContext.Current.CancellationToken).Open(Unit, "test");
+        var unit = new ManifestBudget(scan, cancellation: TestContext.Current.CancellationToken).CreateUnitBudget(Unit, "test");
 
-        Assert.True(Assert.Throws<EvaluationException>(() => unit.Spend(long.MaxValue)).IsFinal);
+        Assert.True(Assert.Throws<EvaluationException>(() => unit.Spend(long.MaxValue)).IsFatal);
         Assert.Throws<EvaluationException>(() => unit.Spend());
         Assert.Equal(before, scan.StepsLeft);
     }
@@ -272,9 +283,9 @@ public sealed class BudgetTests
     public void The_monitor_stops_only_the_unit_that_is_running()
     {
         var scan = new ScanBudget();
-        using var work = scan.Monitor("reading");
+        using var work = scan.StartMonitoring("reading");
         var shared = new ManifestBudget(scan, work, TestContext.Current.CancellationToken);
-        var (first, second) = (shared.Open(Unit, "test"), shared.Open(new("other.yaml", 1), "test"));
+        var (first, second) = (shared.CreateUnitBudget(Unit, "test"), shared.CreateUnitBudget(new("other.yaml", 1), "test"));
 
         first.Spend();
         work.Stop("memory");
@@ -289,10 +300,12 @@ public sealed class BudgetTests
     [Fact]
     public void A_search_that_times_out_stops_its_unit()
     {
-        var reading = new ManifestReading(new FileSet(".", [], 0), "Production");
+        var reading = new ManifestScanContext(new ScannedFiles(".", [], 0), "Production");
 
-        new Rendering(reading, "Helm", Unit).Try(Unit, () => throw new RegexMatchTimeoutException());
-        new Evaluation(reading, new(), "Terraform", new("main.tf", 1)).Try(null, () => throw new RegexMatchTimeoutException());
+        new RenderContext(reading, "Helm", Unit).RunStep(Unit, () => throw new RegexMatchTimeoutException());
+        new EvaluationContext(reading, new(), "Terraform", new("main.tf", 1)).RunIsolated(null, () =>
+            throw new RegexMatchTimeoutException()
+        );
 
         var gaps = reading.ToModel().Gaps;
         Assert.Equal(["main.tf", Unit.Path], gaps.Select(gap => gap.At.Path));
@@ -304,7 +317,7 @@ public sealed class BudgetTests
     [InlineData(3000, true)]
     public void The_depth_of_a_pipeline_is_counted(int stages, bool isTooDeep)
     {
-        var model = Read(1, [.. Chart("a", "{{ $_ := true" + Repeat(stages, _ => " | not") + " }}")]);
+        var model = Read(1, [.. CreateChart("a", "{{ $_ := true" + Repeat(stages, _ => " | not") + " }}")]);
 
         Assert.Equal(isTooDeep, model.Gaps.Any(gap => gap.Reason.Contains("nests deeper", StringComparison.Ordinal)));
     }
@@ -323,10 +336,10 @@ public sealed class BudgetTests
         return tree.Read(options => options with { Budget = new(factor) });
     }
 
-    private static IEnumerable<(string, string)> Chart(string name, params string[] templates) =>
+    private static IEnumerable<(string, string)> CreateChart(string name, params string[] templates) =>
         templates.Select((text, i) => ($"{name}/templates/t{i}.yaml", text)).Append(($"{name}/Chart.yaml", $"name: {name}"));
 
-    private static IEnumerable<(string, string)> Overlay(int objects, string fields) =>
+    private static IEnumerable<(string, string)> CreateOverlay(int objects, string fields) =>
         [
             ("kustomization.yaml", "resources: [objects.yaml]\n" + fields),
             (

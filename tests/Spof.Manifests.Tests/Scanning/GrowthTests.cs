@@ -7,11 +7,11 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Scanning;
 
-/// <summary>Twice the input takes twice the work, whatever the input looks like.</summary>
+/// <summary>Verifies that the work grows linearly with the size of the input, for any input.</summary>
 public sealed class GrowthTests
 {
-    /// <summary>Work is told by the memory that it asks for, which is the same in every run.</summary>
-    private static void IsLinear(Action<int> work)
+    /// <summary>Measures work as allocated memory, which is the same in every run.</summary>
+    private static void AssertLinearGrowth(Action<int> work)
     {
         work(10);
         var (once, twice) = (Allocated(2_000), Allocated(4_000));
@@ -25,33 +25,41 @@ public sealed class GrowthTests
         }
     }
 
-    private static string Lines(int count, Func<int, string> line) => string.Join('\n', Enumerable.Range(0, count).Select(line));
+    private static string CreateLines(int count, Func<int, string> line) =>
+        string.Join('\n', Enumerable.Range(0, count).Select(line));
 
     [Fact]
-    public void Here_documents_without_an_end_do_not_each_read_the_rest_of_the_file()
+    public void Unterminated_here_documents_do_not_each_read_the_rest_of_the_file()
     {
-        IsLinear(size => DockerfileLines.Split("Dockerfile", Lines(size, i => $"RUN cat <<END{i}"), 0, []));
+        AssertLinearGrowth(size =>
+            DockerfileLexer.SplitInstructions("Dockerfile", CreateLines(size, i => $"RUN cat <<END{i}"), 0, [])
+        );
 
         var gaps = new List<Gap>();
-        var instructions = DockerfileLines.Split("Dockerfile", "RUN cat <<A\nx\nA\nRUN cat <<-B\n\tB\nRUN cat <<A", 0, gaps);
+        var instructions = DockerfileLexer.SplitInstructions(
+            "Dockerfile",
+            "RUN cat <<A\nx\nA\nRUN cat <<-B\n\tB\nRUN cat <<A",
+            0,
+            gaps
+        );
         Assert.Equal([1, 1, 0], instructions.Select(i => i.HereDocuments.Count));
         Assert.Equal("here-document 'A' is not closed", Assert.Single(gaps).Reason);
     }
 
     [Fact]
-    public void Any_number_of_variables_may_stand_in_one_word_of_a_Caddyfile()
+    public void One_Caddyfile_token_can_contain_any_number_of_variables()
     {
-        IsLinear(size => CaddyLine.ShellStyle(string.Concat(Enumerable.Repeat("{$A}", size))));
+        AssertLinearGrowth(size => CaddyLine.ToShellVariables(string.Concat(Enumerable.Repeat("{$A}", size))));
 
-        Assert.Equal("${A}${B:-c}x{http.host}{$D}", CaddyLine.ShellStyle("{$A}{env.B:c}x{http.host}{$D}"));
+        Assert.Equal("${A}${B:-c}x{http.host}{$D}", CaddyLine.ToShellVariables("{$A}{env.B:c}x{http.host}{$D}"));
     }
 
     /// <summary>
-    /// A pattern that looks for the beginning of a line and then for any blanks starts anew in each empty line, and reads all that follow: the
-    /// work grows with the square of their number.
+    /// A pattern that matches the start of a line followed by any whitespace restarts on each empty line and reads all following
+    /// ones, which takes quadratic time.
     /// </summary>
     [Fact]
-    public void No_pattern_begins_a_line_with_blanks_that_may_be_other_lines()
+    public void No_pattern_starts_a_line_with_whitespace_that_can_span_lines()
     {
         var patterns = typeof(ManifestReader)
             .Assembly.GetTypes()
@@ -73,6 +81,6 @@ public sealed class GrowthTests
     [InlineData("\n\nupstream\n  a\n{ server b; }", true)]
     [InlineData("# server {", false)]
     [InlineData("\n\n\nx", false)]
-    public void A_configuration_of_nginx_is_known_after_empty_lines(string text, bool expected) =>
-        Assert.Equal(expected, new NginxConfigParser().Claims("a.conf", text));
+    public void An_nginx_configuration_is_recognized_after_empty_lines(string text, bool expected) =>
+        Assert.Equal(expected, new NginxConfigParser().CanParse("a.conf", text));
 }

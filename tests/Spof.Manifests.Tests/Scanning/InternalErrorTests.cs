@@ -65,10 +65,10 @@ public sealed class InternalErrorTests
     [Fact]
     public void A_step_of_a_rendering_or_an_evaluation_that_throws_is_a_gap_of_the_scan()
     {
-        var reading = new ManifestReading(new FileSet(".", [], 0), "Production");
+        var reading = new ManifestScanContext(new ScannedFiles(".", [], 0), "Production");
 
-        new Rendering(reading, "Helm", Unit).Try(Unit, () => throw new KeyNotFoundException(Secret));
-        new Evaluation(reading, new(), "Bicep", Unit).Try(null, () => throw new KeyNotFoundException(Secret));
+        new RenderContext(reading, "Helm", Unit).RunStep(Unit, () => throw new KeyNotFoundException(Secret));
+        new EvaluationContext(reading, new(), "Bicep", Unit).RunIsolated(null, () => throw new KeyNotFoundException(Secret));
 
         var gaps = reading.ToModel().Gaps;
         Assert.Equal(2, gaps.Length);
@@ -80,13 +80,15 @@ public sealed class InternalErrorTests
     public void Cancellation_is_not_an_internal_error()
     {
         using var tree = new TempTree(("bad.fake", ""));
-        var reading = new ManifestReading(new FileSet(".", [], 0), "Production");
+        var reading = new ManifestScanContext(new ScannedFiles(".", [], 0), "Production");
 
         Assert.Throws<OperationCanceledException>(() =>
             Read(tree, new FaultyFormat(new OperationCanceledException(), failsEarly: true))
         );
-        Assert.Throws<OperationCanceledException>(() => new Rendering(reading, "Helm", Unit).Try(Unit, Cancel));
-        Assert.Throws<OperationCanceledException>(() => new Evaluation(reading, new(), "Bicep", Unit).Try(null, Cancel));
+        Assert.Throws<OperationCanceledException>(() => new RenderContext(reading, "Helm", Unit).RunStep(Unit, Cancel));
+        Assert.Throws<OperationCanceledException>(() =>
+            new EvaluationContext(reading, new(), "Bicep", Unit).RunIsolated(null, Cancel)
+        );
 
         static void Cancel() => throw new OperationCanceledException();
     }
@@ -115,9 +117,9 @@ public sealed class InternalErrorTests
 
         public bool IsCandidate(string path) => path.EndsWith(".fake", StringComparison.Ordinal);
 
-        public bool Claims(ManifestFile file) => failsEarly ? throw exception : true;
+        public bool CanRead(ManifestFile file) => failsEarly ? throw exception : true;
 
-        public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)
+        public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
         {
             if (claimed.Count > 0)
             {
@@ -130,7 +132,7 @@ public sealed class InternalErrorTests
     {
         public string Format => "fake";
 
-        public bool Claims(string fileName, string text) => true;
+        public bool CanParse(string fileName, string text) => true;
 
         public ProxyRoutes Parse(ProxyConfigSource source) => throw new FormatException(Secret);
     }

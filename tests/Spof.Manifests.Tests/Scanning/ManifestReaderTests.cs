@@ -6,28 +6,28 @@ namespace Spof.Manifests.Tests.Scanning;
 
 public sealed class ManifestReaderTests
 {
-    private static string Pod(string name) =>
+    private static string CreatePod(string name) =>
         $"apiVersion: v1\nkind: Pod\nmetadata: {{ name: {name} }}\nspec: {{ containers: [ {{ name: m, image: i }} ] }}\n";
 
-    private static string[] Pods(Model.ManifestModel model) =>
+    private static string[] GetPodNames(Model.ManifestModel model) =>
         [.. model.Targets.SelectMany(t => t.Workloads).Select(w => w.Name)];
 
     [Fact]
     public void Manifests_are_found_in_every_folder_and_listed_as_inputs()
     {
         using var tree = new TempTree(
-            ("deploy/a.yaml", Pod("a")),
-            ("b.yml", Pod("b")),
+            ("deploy/a.yaml", CreatePod("a")),
+            ("b.yml", CreatePod("b")),
             (
                 "c.json",
                 """{ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "c" }, "spec": { "containers": [ { "image": "i" } ] } }"""
             ),
-            ("readme.md", Pod("d"))
+            ("readme.md", CreatePod("d"))
         );
 
         var model = tree.Read();
 
-        Assert.Equal(["a", "b", "c"], Pods(model));
+        Assert.Equal(["a", "b", "c"], GetPodNames(model));
         Assert.Equal(["b.yml", "c.json", "deploy/a.yaml"], model.Inputs.Select(i => i.Path));
         Assert.Empty(model.Gaps);
     }
@@ -42,9 +42,9 @@ public sealed class ManifestReaderTests
     [InlineData("src/obj/Docker/docker-compose.vs.debug.g.yml", "src/obj/project.assets.json")]
     [InlineData("packages/Some.Library.1.2.3/a.yaml", null)]
     [InlineData("packages/some.library/1.2.3/tools/a.yaml", "packages/some.library/1.2.3/.nupkg.metadata")]
-    public void Folders_that_a_tool_filled_are_passed_over(string path, string? beside)
+    public void Generated_folders_are_skipped(string path, string? beside)
     {
-        using var tree = new TempTree((path, Pod("a")), (beside ?? "readme.md", ""));
+        using var tree = new TempTree((path, CreatePod("a")), (beside ?? "readme.md", ""));
 
         Assert.Empty(tree.Read().Targets);
     }
@@ -59,15 +59,15 @@ public sealed class ManifestReaderTests
     [InlineData("bin/shop/a.yaml", "bin/shop/Shop.csproj")]
     [InlineData("packages/shop/deploy/a.yaml", "packages/shop/Shop.csproj")]
     [InlineData("libraries/a.yaml", "libraries/Some.dll")]
-    public void A_product_may_lie_in_a_folder_of_such_a_name(string path, string beside)
+    public void A_source_folder_with_the_name_of_a_generated_folder_is_read(string path, string beside)
     {
-        using var tree = new TempTree((path, Pod("a")), (beside, ""));
+        using var tree = new TempTree((path, CreatePod("a")), (beside, ""));
 
-        Assert.Equal(["a"], Pods(tree.Read()));
+        Assert.Equal(["a"], GetPodNames(tree.Read()));
     }
 
     [Fact]
-    public void A_manifest_that_lies_among_build_output_is_noted()
+    public void A_manifest_in_build_output_gets_a_note()
     {
         using var tree = new TempTree(
             ("src/bin/Release/Shop.dll", ""),
@@ -84,48 +84,52 @@ public sealed class ManifestReaderTests
     [Fact]
     public void Patterns_choose_the_files()
     {
-        using var tree = new TempTree(("prod/a.yaml", Pod("a")), ("dev/b.yaml", Pod("b")), ("dev/keep/c.yaml", Pod("c")));
+        using var tree = new TempTree(
+            ("prod/a.yaml", CreatePod("a")),
+            ("dev/b.yaml", CreatePod("b")),
+            ("dev/keep/c.yaml", CreatePod("c"))
+        );
 
-        Assert.Equal(["a"], Pods(tree.Read(o => o with { Exclude = ["dev/"] })));
-        Assert.Equal(["b", "c"], Pods(tree.Read(o => o with { Include = ["dev/**"] })));
-        Assert.Equal(["a", "b"], Pods(tree.Read(o => o with { Exclude = ["c.yaml"] })));
-        Assert.Equal(["b"], Pods(tree.Read(o => o with { Include = ["*/b.y?ml"] })));
-        Assert.Equal(["a", "b", "c"], Pods(tree.Read(o => o with { Exclude = ["d"] })));
+        Assert.Equal(["a"], GetPodNames(tree.Read(o => o with { Exclude = ["dev/"] })));
+        Assert.Equal(["b", "c"], GetPodNames(tree.Read(o => o with { Include = ["dev/**"] })));
+        Assert.Equal(["a", "b"], GetPodNames(tree.Read(o => o with { Exclude = ["c.yaml"] })));
+        Assert.Equal(["b"], GetPodNames(tree.Read(o => o with { Include = ["*/b.y?ml"] })));
+        Assert.Equal(["a", "b", "c"], GetPodNames(tree.Read(o => o with { Exclude = ["d"] })));
     }
 
     [Fact]
     public void The_same_tree_gives_the_same_model_byte_for_byte()
     {
-        using var tree = new TempTree([.. Enumerable.Range(0, 40).Select(i => ($"d{i % 7}/{i}.yaml", Pod("p" + i % 20)))]);
+        using var tree = new TempTree([.. Enumerable.Range(0, 40).Select(i => ($"d{i % 7}/{i}.yaml", CreatePod("p" + i % 20)))]);
 
         Assert.Equal(JsonSerializer.Serialize(tree.Read()), JsonSerializer.Serialize(tree.Read()));
     }
 
     [Fact]
-    public void A_link_out_of_the_root_is_not_followed_and_told()
+    public void A_symbolic_link_outside_the_root_is_reported_and_not_followed()
     {
-        using var tree = new TempTree(("a.yaml", Pod("a")));
-        TempTree.Write(Path.Combine(tree.Outside, "b.yaml"), Pod("b"));
+        using var tree = new TempTree(("a.yaml", CreatePod("a")));
+        TempTree.Write(Path.Combine(tree.Outside, "b.yaml"), CreatePod("b"));
         File.CreateSymbolicLink(Path.Combine(tree.Root, "file.yaml"), Path.Combine(tree.Outside, "b.yaml"));
         Directory.CreateSymbolicLink(Path.Combine(tree.Root, "folder"), tree.Outside);
 
         var model = tree.Read();
 
-        Assert.Equal(["a"], Pods(model));
+        Assert.Equal(["a"], GetPodNames(model));
         Assert.Equal(["file.yaml", "folder"], model.Gaps.Select(g => g.At.Path));
     }
 
     [Fact]
-    public void A_pipe_is_told_and_not_opened()
+    public void A_named_pipe_is_reported_and_not_opened()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no pipes in the file system.");
-        using var tree = new TempTree(("a.yaml", Pod("a")), ("empty.yaml", ""));
+        using var tree = new TempTree(("a.yaml", CreatePod("a")), ("empty.yaml", ""));
         Process.Start("mkfifo", Path.Combine(tree.Root, "pipe.yaml")).WaitForExit();
         File.CreateSymbolicLink(Path.Combine(tree.Root, "link.yaml"), Path.Combine(tree.Root, "pipe.yaml"));
 
         var model = tree.Read();
 
-        Assert.Equal(["a"], Pods(model));
+        Assert.Equal(["a"], GetPodNames(model));
         Assert.Equal(
             [
                 ("link.yaml", "File cannot be read: it cannot be opened."),
@@ -136,12 +140,12 @@ public sealed class ManifestReaderTests
     }
 
     [Fact]
-    public void A_folder_that_links_to_its_parent_ends()
+    public void A_symbolic_link_to_the_parent_folder_does_not_cause_an_endless_scan()
     {
-        using var tree = new TempTree(("x/a.yaml", Pod("a")));
+        using var tree = new TempTree(("x/a.yaml", CreatePod("a")));
         Directory.CreateSymbolicLink(Path.Combine(tree.Root, "x", "loop"), tree.Root);
 
-        Assert.Equal(["a"], Pods(tree.Read()));
+        Assert.Equal(["a"], GetPodNames(tree.Read()));
     }
 
     [Fact]
@@ -149,7 +153,7 @@ public sealed class ManifestReaderTests
     {
         using var tree = new TempTree(
             ("a.yaml", "apiVersion: v1\0"),
-            ("b.yaml", Pod("b") + new string('#', 2000)),
+            ("b.yaml", CreatePod("b") + new string('#', 2000)),
             ("c.png", "\0\0")
         );
 
@@ -162,11 +166,11 @@ public sealed class ManifestReaderTests
     [Fact]
     public void A_broken_document_is_an_error_and_the_others_are_read()
     {
-        using var tree = new TempTree(("a.yaml", Pod("a") + "---\nkind: [\n---\n" + Pod("b")));
+        using var tree = new TempTree(("a.yaml", CreatePod("a") + "---\nkind: [\n---\n" + CreatePod("b")));
 
         var model = tree.Read();
 
-        Assert.Equal(["a", "b"], Pods(model));
+        Assert.Equal(["a", "b"], GetPodNames(model));
         Assert.True(Assert.Single(model.Gaps).IsError);
     }
 
@@ -183,7 +187,7 @@ public sealed class ManifestReaderTests
     [InlineData("deep")]
     [InlineData("duplicate")]
     [InlineData("tab")]
-    public void Hostile_manifests_are_errors_and_no_crash(string attack)
+    public void Malicious_manifests_are_errors_and_do_not_crash_the_scan(string attack)
     {
         var text = attack switch
         {
@@ -258,20 +262,20 @@ public sealed class ManifestReaderTests
     {
         using var tree = new TempTree(
             ("chart/Chart.yaml", "apiVersion: v2\nname: x\n"),
-            ("chart/templates/plain.yaml", Pod("a")),
-            ("chart/templates/sub/x.yaml", Pod("b")),
+            ("chart/templates/plain.yaml", CreatePod("a")),
+            ("chart/templates/sub/x.yaml", CreatePod("b")),
             ("chart/templates/t.yaml", "{{- if .Values.x }}\napiVersion: v1\nkind: Pod\n{{- end }}\n"),
-            ("chartered/templates/c.yaml", Pod("c"))
+            ("chartered/templates/c.yaml", CreatePod("c"))
         );
 
         var model = tree.Read();
 
-        Assert.Equal(["a", "b", "c"], Pods(model));
+        Assert.Equal(["a", "b", "c"], GetPodNames(model));
         Assert.Empty(model.Gaps);
     }
 
     [Fact]
-    public void Files_that_a_chart_holds_are_no_gaps()
+    public void Files_inside_a_chart_are_not_gaps()
     {
         const string Chart = "apiVersion: v2\nname: x\n";
         const string Envoy = "static_resources:\n  clusters: []\n";
@@ -289,8 +293,8 @@ public sealed class ManifestReaderTests
     public void Patches_of_a_kustomization_are_not_read_as_second_definitions()
     {
         using var tree = new TempTree(
-            ("base/a.yaml", Pod("a")),
-            ("overlay/patch.yaml", Pod("a")),
+            ("base/a.yaml", CreatePod("a")),
+            ("overlay/patch.yaml", CreatePod("a")),
             (
                 "overlay/kustomization.yaml",
                 "resources: [ ../base ]\npatches: [ { path: ./patch.yaml } ]\npatchesStrategicMerge: [ ../outside/none.yaml ]\n"
@@ -303,7 +307,7 @@ public sealed class ManifestReaderTests
     [Theory]
     [InlineData("annotations: { summary: \"{{ $labels.instance }} is down\" }")]
     [InlineData("x: \"{{ inputs.parameters.name }}\"")]
-    public void Markup_that_is_data_does_not_make_a_template(string field)
+    public void Template_syntax_in_data_does_not_make_a_file_a_template(string field)
     {
         using var tree = new TempTree(
             (
@@ -314,7 +318,7 @@ public sealed class ManifestReaderTests
 
         var model = tree.Read();
 
-        Assert.Equal(["a"], Pods(model));
+        Assert.Equal(["a"], GetPodNames(model));
         Assert.Empty(model.Gaps);
     }
 
@@ -324,7 +328,7 @@ public sealed class ManifestReaderTests
     [InlineData(
         "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: \"{{ .Values.image }}\" } ] } } }\n"
     )]
-    public void Unrendered_values_make_a_template(string text)
+    public void Unrendered_values_make_a_file_a_template(string text)
     {
         using var tree = new TempTree(("a.yaml", text));
 
@@ -339,7 +343,7 @@ public sealed class ManifestReaderTests
     [InlineData("azure-pipelines.yml", "trigger: [ main ]\n")]
     [InlineData("data.json", "{ \"kind\": \"x\" }")]
     [InlineData("azds.yaml", "kind: helm-release\napiVersion: 1.1\n")]
-    public void Other_files_are_passed_over(string path, string text)
+    public void Other_files_are_skipped(string path, string text)
     {
         using var tree = new TempTree((path, text));
 
@@ -358,7 +362,7 @@ public sealed class ManifestReaderTests
     [Fact]
     public void A_scan_can_be_cancelled()
     {
-        using var tree = new TempTree(("a.yaml", Pod("a")));
+        using var tree = new TempTree(("a.yaml", CreatePod("a")));
 
         Assert.ThrowsAny<OperationCanceledException>(() =>
             ManifestReader.Read(new ManifestReaderOptions { Root = tree.Root }, new CancellationToken(canceled: true))

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Scanning;
 
-/// <summary>What deploys a system and is not read is named by its format, with the number of its files; nothing else is.</summary>
+/// <summary>Verifies that only unsupported deployment files are reported, with their format and file count.</summary>
 public sealed class UnreadFormatsTests
 {
     private const string Pod =
@@ -16,7 +16,7 @@ public sealed class UnreadFormatsTests
         return [.. tree.Read().Gaps];
     }
 
-    private static (string?, int)[] Deployed(params (string Path, string Text)[] files) =>
+    private static (string?, int)[] ReadUnsupportedDeployments(params (string Path, string Text)[] files) =>
         [.. Read(files).Where(g => g.Deploys is not null).Select(g => (g.Deploys, g.Files))];
 
     [Theory]
@@ -121,8 +121,8 @@ public sealed class UnreadFormatsTests
         "db.yaml",
         "apiVersion: rds.aws.upbound.io/v1beta1\nkind: Instance\nmetadata: { name: db }\nspec: { forProvider: { multiAz: false } }\n"
     )]
-    public void What_deploys_and_is_not_read_is_named(string format, string path, string text) =>
-        Assert.Equal([(format, 1)], Deployed((path, text)));
+    public void An_unsupported_deployment_format_is_reported(string format, string path, string text) =>
+        Assert.Equal([(format, 1)], ReadUnsupportedDeployments((path, text)));
 
     [Theory]
     [InlineData("host.json", "{ \"version\": \"2.0\" }")]
@@ -151,7 +151,8 @@ public sealed class UnreadFormatsTests
         "flux.yaml",
         "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\nmetadata: { name: a }\nspec: { url: https://git/x }\n"
     )]
-    public void What_only_looks_like_it_is_passed_over(string path, string text) => Assert.Empty(Read((path, text)));
+    public void Files_that_only_resemble_a_deployment_format_are_skipped(string path, string text) =>
+        Assert.Empty(Read((path, text)));
 
     [Theory]
     [InlineData("tests/fixtures/terragrunt.hcl", "")]
@@ -166,7 +167,7 @@ public sealed class UnreadFormatsTests
         "<Project><PropertyGroup><PublishUrl>shop.scm.azurewebsites.net:443</PublishUrl></PropertyGroup></Project>"
     )]
     [InlineData("docker-bake.hcl", "target \"api\" { dockerfile = \"Dockerfile\" }\n")]
-    public void What_deploys_no_system_by_itself_is_a_note(string path, string text)
+    public void A_format_that_deploys_no_system_by_itself_is_a_note(string path, string text)
     {
         var gap = Assert.Single(Read((path, text)));
 
@@ -175,7 +176,7 @@ public sealed class UnreadFormatsTests
 
     [Fact]
     public void An_environment_may_be_called_test() =>
-        Assert.Equal([("Terragrunt", 1)], Deployed(("infra/test/terragrunt.hcl", "")));
+        Assert.Equal([("Terragrunt", 1)], ReadUnsupportedDeployments(("infra/test/terragrunt.hcl", "")));
 
     [Fact]
     public void Modules_belong_to_the_folder_above_them_and_their_files_are_counted()
@@ -192,7 +193,7 @@ public sealed class UnreadFormatsTests
     }
 
     [Fact]
-    public void An_app_host_beside_a_cluster_is_for_development()
+    public void An_AppHost_next_to_a_cluster_is_a_development_target()
     {
         var gap = Assert.Single(Read(("k8s/a.yaml", Pod), ("Shop.AppHost/Shop.AppHost.csproj", AppHost)));
 
@@ -200,7 +201,7 @@ public sealed class UnreadFormatsTests
     }
 
     [Fact]
-    public void An_application_whose_manifests_lie_in_the_tree_is_represented_by_them() =>
+    public void An_application_whose_manifests_are_in_the_tree_is_represented_by_them() =>
         Assert.Empty(
             Read(
                 ("deploy/shop/a.yaml", Pod),

@@ -7,7 +7,7 @@ public sealed class YamlReaderTests
 {
     private static YamlFile Read(string text) => YamlReader.Read("a.yaml", text);
 
-    private static YamlNode One(string text)
+    private static YamlNode ReadSingleDocument(string text)
     {
         var file = Read(text);
         Assert.Empty(file.Errors);
@@ -15,21 +15,21 @@ public sealed class YamlReaderTests
     }
 
     [Fact]
-    public void A_node_knows_its_line_and_column_counted_from_one()
+    public void A_node_has_a_one_based_line_and_column()
     {
-        var root = One("a: 1\nspec:\n  replicas: 3\n");
+        var root = ReadSingleDocument("a: 1\nspec:\n  replicas: 3\n");
 
         var replicas = root.Find("spec", "replicas");
 
-        Assert.Equal(3, replicas?.Integer);
+        Assert.Equal(3, replicas?.IntegerValue);
         Assert.Equal(("a.yaml", 3, 13), (replicas!.At.Path, replicas.Line, replicas.Column));
-        Assert.Equal(3, root["spec"]!.Entries[0].KeyAt.Line);
+        Assert.Equal(3, root["spec"]!.Entries[0].KeyPosition.Line);
     }
 
     [Fact]
-    public void Lookup_in_something_that_is_no_mapping_gives_null()
+    public void A_key_lookup_on_a_non_mapping_returns_null()
     {
-        var root = One("a: [1, 2]\nb: text\n");
+        var root = ReadSingleDocument("a: [1, 2]\nb: text\n");
 
         Assert.Null(root["a"]?["x"]);
         Assert.Null(root.Find("b", "x", "y"));
@@ -42,8 +42,8 @@ public sealed class YamlReaderTests
     [InlineData("yes", null)]
     [InlineData("on", null)]
     [InlineData("\"true\"", null)]
-    public void Booleans_are_those_of_the_core_schema(string text, bool? expected) =>
-        Assert.Equal(expected, One("a: " + text)["a"]!.Boolean);
+    public void Booleans_follow_the_core_schema(string text, bool? expected) =>
+        Assert.Equal(expected, ReadSingleDocument("a: " + text)["a"]!.BooleanValue);
 
     [Theory]
     [InlineData("12", 12)]
@@ -56,8 +56,8 @@ public sealed class YamlReaderTests
     [InlineData("99999999999", null)]
     [InlineData("0o777777777777", null)]
     [InlineData("http", null)]
-    public void Integers_are_those_of_the_core_schema(string text, int? expected) =>
-        Assert.Equal(expected, One("a: " + text)["a"]!.Integer);
+    public void Integers_follow_the_core_schema(string text, int? expected) =>
+        Assert.Equal(expected, ReadSingleDocument("a: " + text)["a"]!.IntegerValue);
 
     [Theory]
     [InlineData("~")]
@@ -65,33 +65,33 @@ public sealed class YamlReaderTests
     [InlineData("")]
     public void A_null_has_no_text(string text)
     {
-        var node = One("a: " + text)["a"]!;
+        var node = ReadSingleDocument("a: " + text)["a"]!;
 
         Assert.True(node.IsNull);
         Assert.Null(node.Text);
     }
 
     [Fact]
-    public void A_quoted_empty_string_is_no_null() => Assert.Equal("", One("a: ''")["a"]!.Text);
+    public void A_quoted_empty_string_is_not_null() => Assert.Equal("", ReadSingleDocument("a: ''")["a"]!.Text);
 
     [Fact]
-    public void Tags_are_kept() => Assert.Equal("!Ref", One("a: !Ref Bucket")["a"]!.Tag);
+    public void Tags_are_kept() => Assert.Equal("!Ref", ReadSingleDocument("a: !Ref Bucket")["a"]!.Tag);
 
     [Fact]
-    public void An_alias_stands_where_the_alias_stands_and_has_the_content_of_its_anchor()
+    public void An_alias_has_its_own_position_and_the_content_of_its_anchor()
     {
-        var root = One("a: &x\n  k: v\nb: *x\n");
+        var root = ReadSingleDocument("a: &x\n  k: v\nb: *x\n");
 
         Assert.Equal("v", root.Find("b", "k")?.Text);
         Assert.Equal(3, root["b"]!.Line);
     }
 
     [Fact]
-    public void Long_mappings_of_one_document_keep_their_keys_apart_also_when_merged()
+    public void Long_mappings_in_one_document_keep_separate_keys_even_when_merged()
     {
         static string Keys(string value) => string.Join(", ", Enumerable.Range(0, 40).Select(i => $"k{i}: {value}{i}"));
 
-        var root = One($"a: &a {{ {Keys("a")}, own: x }}\nb: {{ {Keys("b")} }}\nc: {{ <<: *a, k7: c }}\n");
+        var root = ReadSingleDocument($"a: &a {{ {Keys("a")}, own: x }}\nb: {{ {Keys("b")} }}\nc: {{ <<: *a, k7: c }}\n");
 
         Assert.Equal(
             ("a39", "b39", null),
@@ -103,7 +103,7 @@ public sealed class YamlReaderTests
     [Fact]
     public void Merge_keys_are_applied_and_own_keys_win()
     {
-        var root = One(
+        var root = ReadSingleDocument(
             """
             base: &base { image: a, replicas: 1 }
             other: &other { replicas: 2, tag: t }
@@ -116,13 +116,14 @@ public sealed class YamlReaderTests
         var app = root["app"]!;
 
         Assert.Equal("b", app["image"]?.Text);
-        Assert.Equal(1, app["replicas"]?.Integer);
+        Assert.Equal(1, app["replicas"]?.IntegerValue);
         Assert.Equal("t", app["tag"]?.Text);
         Assert.Equal(["image", "replicas", "tag"], app.Entries.Select(e => e.Key));
     }
 
     [Fact]
-    public void A_quoted_merge_key_is_an_ordinary_key() => Assert.NotNull(One("a: { '<<': { b: 1 } }").Find("a", "<<"));
+    public void A_quoted_merge_key_is_an_ordinary_key() =>
+        Assert.NotNull(ReadSingleDocument("a: { '<<': { b: 1 } }").Find("a", "<<"));
 
     [Fact]
     public void A_duplicate_key_is_an_error_and_the_rest_is_kept()
@@ -145,11 +146,11 @@ public sealed class YamlReaderTests
     }
 
     [Fact]
-    public void Only_the_first_hundred_broken_documents_are_told_apart()
+    public void Only_the_first_hundred_broken_documents_are_reported_individually()
     {
         var file = Read(string.Concat(Enumerable.Repeat("---\na: [\n", 100_000)));
 
-        Assert.Equal(YamlReader.BreakLimit + 1, file.Errors.Count);
+        Assert.Equal(YamlReader.InvalidDocumentLimit + 1, file.Errors.Count);
         Assert.Contains("the rest of the file is not read", file.Errors[^1].Message, StringComparison.Ordinal);
     }
 
@@ -171,9 +172,11 @@ public sealed class YamlReaderTests
     [Fact]
     public void JSON_indented_with_tabs_is_read()
     {
-        var root = One("{\n\t\"kind\": \"Service\",\n\t\"spec\": {\n\t\t\"ports\": [ { \"port\": 80 } ]\n\t}\n}\n");
+        var root = ReadSingleDocument(
+            "{\n\t\"kind\": \"Service\",\n\t\"spec\": {\n\t\t\"ports\": [ { \"port\": 80 } ]\n\t}\n}\n"
+        );
 
-        Assert.Equal(80, root.Find("spec", "ports")!.Items[0]["port"]?.Integer);
+        Assert.Equal(80, root.Find("spec", "ports")!.Items[0]["port"]?.IntegerValue);
         Assert.Equal(4, root.Find("spec", "ports")!.Line);
     }
 
@@ -187,7 +190,7 @@ public sealed class YamlReaderTests
     }
 
     [Fact]
-    public void A_bomb_of_aliases_is_an_error()
+    public void An_alias_bomb_is_an_error()
     {
         var text = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
         for (var level = 1; level < 12; level++)
@@ -201,7 +204,7 @@ public sealed class YamlReaderTests
     }
 
     [Fact]
-    public void A_long_chain_of_merged_aliases_is_an_error_and_no_overflow()
+    public void A_long_chain_of_merged_aliases_is_an_error_and_not_a_stack_overflow()
     {
         var text = new StringBuilder("a0: &a0 { k: v }\n");
         for (var level = 1; level < 5_000; level++)
@@ -225,5 +228,5 @@ public sealed class YamlReaderTests
     [InlineData("a: {{ .Values.x }}")]
     [InlineData("!!]")]
     [InlineData(":\t{\na")]
-    public void Odd_input_never_throws(string text) => Assert.NotNull(Read(text));
+    public void Malformed_input_never_throws(string text) => Assert.NotNull(Read(text));
 }

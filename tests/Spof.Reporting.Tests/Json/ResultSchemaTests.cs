@@ -6,15 +6,15 @@ using Spof.Model.Json;
 
 namespace Spof.Reporting.Tests.Json;
 
-/// <summary><c>schema/spof-result.schema.json</c> describes what <c>spof.json</c> holds; it follows the types.</summary>
+/// <summary>Verifies that <c>schema/spof-result.schema.json</c>, which describes <c>spof.json</c>, matches the types.</summary>
 public sealed class ResultSchemaTests
 {
     private static string Generate()
     {
         var settings = new SystemTextJsonSchemaGeneratorSettings
         {
-            // The generator knows names of enumerations by this converter alone.
-            SerializerOptions = new(SpofJson.Options)
+            // The generator recognizes enum names only with this converter.
+            SerializerOptions = new(SpofJson.IndentedOptions)
             {
                 Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
             },
@@ -31,7 +31,7 @@ public sealed class ResultSchemaTests
         return schema.ToJson().ReplaceLineEndings("\n") + "\n";
     }
 
-    /// <summary>Several flags are one text, such as "startup, request".</summary>
+    /// <summary>Combined flags are written as one string, such as "startup, request".</summary>
     private static void DescribeFlags(JsonSchema schema)
     {
         var one = $"({string.Join('|', schema.Enumeration)})";
@@ -40,7 +40,7 @@ public sealed class ResultSchemaTests
         schema.EnumerationNames.Clear();
     }
 
-    private static string SchemaFile()
+    private static string GetSchemaPath()
     {
         var at = AppContext.BaseDirectory;
         while (!File.Exists(Path.Combine(at, "SpofAnalyzers.sln")))
@@ -52,27 +52,27 @@ public sealed class ResultSchemaTests
     }
 
     [Fact]
-    public async Task The_schema_in_the_repository_follows_the_types()
+    public async Task The_checked_in_schema_matches_the_types()
     {
-        // Who has changed the types sets the variable once and reads the difference.
+        // After you change the types, set the variable once and review the diff.
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_SCHEMA") == "1")
         {
-            await File.WriteAllTextAsync(SchemaFile(), Generate(), TestContext.Current.CancellationToken);
+            await File.WriteAllTextAsync(GetSchemaPath(), Generate(), TestContext.Current.CancellationToken);
         }
 
         Assert.Equal(
             Generate(),
-            (await File.ReadAllTextAsync(SchemaFile(), TestContext.Current.CancellationToken)).ReplaceLineEndings("\n")
+            (await File.ReadAllTextAsync(GetSchemaPath(), TestContext.Current.CancellationToken)).ReplaceLineEndings("\n")
         );
     }
 
     [Fact]
-    public async Task A_result_follows_the_schema_and_a_broken_one_does_not()
+    public async Task A_valid_result_matches_the_schema_and_an_invalid_one_does_not()
     {
         using var stream = new MemoryStream();
-        SpofJson.Write(stream, Sample.Assessment());
+        SpofJson.Write(stream, Sample.CreateAssessment());
         var json = System.Text.Encoding.UTF8.GetString(stream.ToArray());
-        var schema = await JsonSchema.FromFileAsync(SchemaFile());
+        var schema = await JsonSchema.FromFileAsync(GetSchemaPath());
         Assert.Empty(schema.Validate(json));
         var flags = json.Replace("\"phase\": \"request\"", "\"phase\": \"startup, request\"", StringComparison.Ordinal);
         Assert.NotEqual(json, flags);

@@ -5,7 +5,7 @@ using Spof.Model.Json;
 
 namespace Spof.Reporting.Tests.Json;
 
-/// <summary>What a tool that is compiled to machine code can write and read is decided here: it asks no type while it runs.</summary>
+/// <summary>Verifies the types that the Native AOT tool can serialize, because it cannot use reflection at run time.</summary>
 public sealed class SpofJsonTypesTests
 {
     private static IEnumerable<Type> Types { get; } =
@@ -17,24 +17,24 @@ public sealed class SpofJsonTypesTests
 
     [Fact]
     public void Every_type_of_a_result_can_be_written() =>
-        Assert.All(Types, type => Assert.NotNull(SpofJson.Options.GetTypeInfo(type).Converter));
+        Assert.All(Types, type => Assert.NotNull(SpofJson.IndentedOptions.GetTypeInfo(type).Converter));
 
     [Fact]
     public void Every_enumeration_is_written_by_name() =>
         Assert.All(Types.Where(t => t.IsEnum), type =>
             Assert.StartsWith(
                 "\"",
-                JsonSerializer.Serialize(Enum.GetValues(type).GetValue(0), type, SpofJson.Options),
+                JsonSerializer.Serialize(Enum.GetValues(type).GetValue(0), type, SpofJson.IndentedOptions),
                 StringComparison.Ordinal
             )
         );
 
     [Fact]
-    public void What_an_older_document_lacks_keeps_the_value_of_the_model()
+    public void A_member_missing_from_an_older_document_keeps_its_default_value()
     {
         var gap = JsonSerializer.Deserialize<Gap>(
             """{ "at": { "path": "a.yml", "line": 1 }, "reason": "r" }""",
-            SpofJson.Options
+            SpofJson.IndentedOptions
         );
 
         Assert.Equal((GapKind.Unread, 1), (gap!.Kind, gap.Files));

@@ -1,6 +1,6 @@
 namespace Spof.Reporting.Tests.Sarif;
 
-/// <summary>Vectors that GitHub's upload action publishes for its own implementation.</summary>
+/// <summary>Uses the test vectors that GitHub's upload action publishes for its own implementation.</summary>
 public sealed class LineHashesTests
 {
     [Theory]
@@ -19,6 +19,6 @@ public sealed class LineHashesTests
         "e9496ae3ebfced30:1 fb7c023a8b9ccb3f:1 ce8ba1a563dcdaca:1 e20e36e16fcb0cc8:1 b3edc88f2938467e:1 c8e28b0b4002a3a0:1 c129715d7a2bc9a3:1"
     )]
     [InlineData("alpha\nbeta\nalpha\n", "8d07ce75f7b3af45:1 ca140c3f893ffa65:1 26f09ff008857193:1 c129715d7a2bc9a3:1")]
-    public void Lines_hash_as_code_scanning_hashes_them(string text, string expected) =>
+    public void Line_hashes_match_GitHub_code_scanning(string text, string expected) =>
         Assert.Equal(expected, string.Join(' ', LineHashes.HashLines(text)));
 }

@@ -17,18 +17,18 @@ public sealed class SarifReportTests
         return System.Text.Encoding.UTF8.GetString(stream.ToArray());
     }
 
-    private static JsonElement Run(string sarif) => JsonDocument.Parse(sarif).RootElement.GetProperty("runs")[0];
+    private static JsonElement GetRun(string sarif) => JsonDocument.Parse(sarif).RootElement.GetProperty("runs")[0];
 
     public static TheoryData<string> Cases => ["one", "none", "many", "hostile"];
 
-    private static Assessment Case(string name) =>
+    private static Assessment CreateCase(string name) =>
         name switch
         {
-            "one" => Sample.Assessment(),
-            "none" => Sample.Assessment() with { Findings = [] },
-            "many" => Sample.Assessment([.. Enumerable.Range(0, 1001).Select(i => Sample.Finding(name: "node" + i))]),
-            _ => Sample.Assessment(
-                Sample.Finding(
+            "one" => Sample.CreateAssessment(),
+            "none" => Sample.CreateAssessment() with { Findings = [] },
+            "many" => Sample.CreateAssessment([.. Enumerable.Range(0, 1001).Select(i => Sample.CreateFinding(name: "node" + i))]),
+            _ => Sample.CreateAssessment(
+                Sample.CreateFinding(
                     name: "<script>alert(1)</script>\u001b[31m",
                     message: "Losing '[x](javascript:alert(1))' stops \u202E1 entry point."
                 )
@@ -39,30 +39,30 @@ public sealed class SarifReportTests
     [MemberData(nameof(Cases))]
     public async Task Output_follows_the_official_schema(string name)
     {
-        var errors = (await Schema.Value).Validate(Write(Case(name)));
+        var errors = (await Schema.Value).Validate(Write(CreateCase(name)));
         Assert.Empty(errors);
     }
 
     [Fact]
-    public void No_text_holds_a_sign_that_nobody_sees()
+    public void No_text_contains_an_invisible_character()
     {
         const string Hidden = "a\u200Bb\uFEFFc\u202Ed\u00ADe";
-        var finding = Sample.Finding(name: Hidden, message: Hidden) with
+        var finding = Sample.CreateFinding(name: Hidden, message: Hidden) with
         {
             NodeId = Hidden,
             Advice = Hidden,
             Chain =
             [
-                Sample.At(EvidenceLayer.Manifest, "deploy/a.yaml", 3, Hidden),
-                Sample.At(EvidenceLayer.Code, "src/a.cs", 3, Hidden),
+                Sample.CreateEvidence(EvidenceLayer.Manifest, "deploy/a.yaml", 3, Hidden),
+                Sample.CreateEvidence(EvidenceLayer.Code, "src/a.cs", 3, Hidden),
             ],
-            Properties = Sample.Finding().Properties.SetItem("host", Hidden),
+            Properties = Sample.CreateFinding().Properties.SetItem("host", Hidden),
         };
 
-        var texts = Texts(Run(Write(Sample.Assessment(finding))).GetProperty("results")).ToArray();
+        var texts = Texts(GetRun(Write(Sample.CreateAssessment(finding))).GetProperty("results")).ToArray();
 
         Assert.Contains("a·b·c·d·e", texts);
-        Assert.All(texts, text => Assert.True(InvisibleText.IndexIn(text) < 0, text));
+        Assert.All(texts, text => Assert.True(InvisibleCharacters.FindFirstIndex(text) < 0, text));
 
         static IEnumerable<string> Texts(JsonElement json) =>
             json.ValueKind switch
@@ -79,9 +79,9 @@ public sealed class SarifReportTests
     [InlineData(1, true)]
     [InlineData(3, false)]
     [InlineData(4, true)]
-    public void A_scan_that_finished_was_executed_successfully_also_when_the_gate_was_tripped(int exitCode, bool expected)
+    public void A_completed_scan_is_marked_successful_even_if_the_gate_fails(int exitCode, bool expected)
     {
-        using var sarif = JsonDocument.Parse(Write(Sample.Assessment(), new SarifOptions("0.1.0", exitCode)));
+        using var sarif = JsonDocument.Parse(Write(Sample.CreateAssessment(), new SarifOptions("0.1.0", exitCode)));
         Assert.Equal(
             expected,
             sarif.RootElement.GetProperty("runs")[0].GetProperty("invocations")[0].GetProperty("executionSuccessful").GetBoolean()
@@ -89,19 +89,19 @@ public sealed class SarifReportTests
     }
 
     [Fact]
-    public void A_third_party_is_located_at_the_call_and_a_domain_at_the_first_line_that_decides()
+    public void A_third_party_is_located_at_the_call_and_a_domain_at_the_first_deciding_line()
     {
-        Assert.Equal("src/Orders/Program.cs", Place(Sample.Finding() with { Class = FailureClass.ThirdParty }));
+        Assert.Equal("src/Orders/Program.cs", Place(Sample.CreateFinding() with { Class = FailureClass.ThirdParty }));
         Assert.Equal(
             "deploy/a.yaml",
             Place(
-                Sample.Finding("SPOF7004") with
+                Sample.CreateFinding("SPOF7004") with
                 {
                     Class = FailureClass.Zone,
                     Chain =
                     [
-                        Sample.At(EvidenceLayer.Manifest, "deploy/a.yaml", 3, "zone: a"),
-                        Sample.At(EvidenceLayer.Manifest, "deploy/b.yaml", 3, "zone: a"),
+                        Sample.CreateEvidence(EvidenceLayer.Manifest, "deploy/a.yaml", 3, "zone: a"),
+                        Sample.CreateEvidence(EvidenceLayer.Manifest, "deploy/b.yaml", 3, "zone: a"),
                     ],
                 }
             )
@@ -109,7 +109,7 @@ public sealed class SarifReportTests
 
         static string? Place(Finding finding)
         {
-            using var sarif = JsonDocument.Parse(Write(Sample.Assessment(finding)));
+            using var sarif = JsonDocument.Parse(Write(Sample.CreateAssessment(finding)));
             return sarif
                 .RootElement.GetProperty("runs")[0]
                 .GetProperty("results")[0]
@@ -122,16 +122,16 @@ public sealed class SarifReportTests
     }
 
     [Fact]
-    public async Task The_schema_check_finds_a_fault()
+    public async Task Schema_validation_detects_an_invalid_document()
     {
-        var broken = Write(Case("one")).Replace("\"ruleIndex\": 0", "\"ruleIndex\": \"first\"", StringComparison.Ordinal);
+        var broken = Write(CreateCase("one")).Replace("\"ruleIndex\": 0", "\"ruleIndex\": \"first\"", StringComparison.Ordinal);
         Assert.NotEmpty((await Schema.Value).Validate(broken));
     }
 
     [Fact]
-    public void The_main_place_is_the_line_a_person_would_change_and_the_chain_is_related()
+    public void The_primary_location_is_the_line_to_change_and_the_evidence_is_in_related_locations()
     {
-        var result = Run(Write(Sample.Assessment())).GetProperty("results")[0];
+        var result = GetRun(Write(Sample.CreateAssessment())).GetProperty("results")[0];
         var place = result.GetProperty("locations")[0].GetProperty("physicalLocation");
         Assert.Equal("deploy/orders-db.yaml", place.GetProperty("artifactLocation").GetProperty("uri").GetString());
         Assert.Equal(12, place.GetProperty("region").GetProperty("startLine").GetInt32());
@@ -150,11 +150,11 @@ public sealed class SarifReportTests
     [Fact]
     public void Paths_are_relative_to_the_repository_and_encoded()
     {
-        var finding = Sample.Finding() with
+        var finding = Sample.CreateFinding() with
         {
-            Chain = [Sample.At(EvidenceLayer.Manifest, "my deploy/a#b.yaml", 1, "replicas: 1")],
+            Chain = [Sample.CreateEvidence(EvidenceLayer.Manifest, "my deploy/a#b.yaml", 1, "replicas: 1")],
         };
-        var sarif = Write(Sample.Assessment(finding), new SarifOptions("0.1.0", 1, PathPrefix: "samples/shop/"));
+        var sarif = Write(Sample.CreateAssessment(finding), new SarifOptions("0.1.0", 1, PathPrefix: "samples/shop/"));
         Assert.Contains("\"uri\": \"samples/shop/my%20deploy/a%23b.yaml\"", sarif, StringComparison.Ordinal);
         Assert.DoesNotContain("file:", sarif, StringComparison.Ordinal);
     }
@@ -162,23 +162,26 @@ public sealed class SarifReportTests
     [Theory]
     [InlineData("../Directory.Build.props", "samples/Directory.Build.props")]
     [InlineData("../../Directory.Build.props", "Directory.Build.props")]
-    public void A_path_beside_the_scanned_folder_is_relative_to_the_repository_too(string path, string expected)
+    public void A_path_outside_the_scanned_folder_is_relative_to_the_repository(string path, string expected)
     {
-        var finding = Sample.Finding() with { Chain = [Sample.At(EvidenceLayer.Manifest, path, 1, "replicas: 1")] };
-        var sarif = Write(Sample.Assessment(finding), new SarifOptions("0.1.0", 1, PathPrefix: "samples/shop/"));
+        var finding = Sample.CreateFinding() with
+        {
+            Chain = [Sample.CreateEvidence(EvidenceLayer.Manifest, path, 1, "replicas: 1")],
+        };
+        var sarif = Write(Sample.CreateAssessment(finding), new SarifOptions("0.1.0", 1, PathPrefix: "samples/shop/"));
         Assert.Contains($"\"uri\": \"{expected}\"", sarif, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Fingerprints_carry_the_logical_identity_and_the_line_of_code_scanning()
+    public void Fingerprints_include_the_logical_identity_and_the_code_scanning_line_hash()
     {
         var sarif = Write(
-            Sample.Assessment(),
+            Sample.CreateAssessment(),
             new SarifOptions("0.1.0", 1, ReadFile: path =>
                 path == "deploy/orders-db.yaml" ? string.Concat(Enumerable.Repeat("alpha\n", 12)) : null
             )
         );
-        var prints = Run(sarif).GetProperty("results")[0].GetProperty("partialFingerprints");
+        var prints = GetRun(sarif).GetProperty("results")[0].GetProperty("partialFingerprints");
         Assert.Equal("0123456789abcdef", prints.GetProperty("spofFinding/v1").GetString());
         Assert.Equal(
             LineHashes.HashLines(string.Concat(Enumerable.Repeat("alpha\n", 12)))[11],
@@ -187,9 +190,9 @@ public sealed class SarifReportTests
     }
 
     [Fact]
-    public void More_results_than_the_limit_are_cut_from_the_lowest_rank_and_said()
+    public void Results_over_the_limit_are_dropped_from_the_lowest_rank_with_a_notice()
     {
-        var run = Run(Write(Case("many")));
+        var run = GetRun(Write(CreateCase("many")));
         Assert.Equal(1000, run.GetProperty("results").GetArrayLength());
         Assert.Contains(
             "1 result of the lowest rank left out",
@@ -203,33 +206,33 @@ public sealed class SarifReportTests
     }
 
     [Fact]
-    public void Text_of_the_scanned_files_makes_no_links_and_no_control_characters()
+    public void Scanned_text_produces_no_links_or_control_characters()
     {
-        var sarif = Write(Case("hostile"));
-        var text = Run(sarif).GetProperty("results")[0].GetProperty("message").GetProperty("text").GetString()!;
+        var sarif = Write(CreateCase("hostile"));
+        var text = GetRun(sarif).GetProperty("results")[0].GetProperty("message").GetProperty("text").GetString()!;
         Assert.StartsWith("Losing '\\[x\\](javascript:alert(1))' stops ·1 entry point.", text, StringComparison.Ordinal);
         Assert.DoesNotContain('\u001b', sarif);
     }
 
     [Fact]
-    public void Findings_of_a_development_target_and_those_switched_off_are_left_out()
+    public void Disabled_findings_and_findings_of_a_development_target_are_omitted()
     {
         var sarif = Write(
-            Sample.Assessment(
-                Sample.Finding() with
+            Sample.CreateAssessment(
+                Sample.CreateFinding() with
                 {
                     TargetRole = TargetRole.Development,
                 },
-                Sample.Finding(level: FindingLevel.None)
+                Sample.CreateFinding(level: FindingLevel.None)
             )
         );
-        Assert.Equal(0, Run(sarif).GetProperty("results").GetArrayLength());
+        Assert.Equal(0, GetRun(sarif).GetProperty("results").GetArrayLength());
     }
 
     [Fact]
-    public void An_unread_input_is_a_notification_with_its_place()
+    public void An_unread_input_is_a_notification_with_its_location()
     {
-        var notification = Run(Write(Sample.Assessment()))
+        var notification = GetRun(Write(Sample.CreateAssessment()))
             .GetProperty("invocations")[0]
             .GetProperty("toolExecutionNotifications")[0];
         Assert.Equal("The document is broken.", notification.GetProperty("message").GetProperty("text").GetString());
@@ -245,12 +248,12 @@ public sealed class SarifReportTests
     }
 
     [Fact]
-    public void A_notification_makes_no_links_of_scanned_text()
+    public void Scanned_text_in_a_notification_produces_no_links()
     {
-        var assessment = Sample.Assessment();
+        var assessment = Sample.CreateAssessment();
         var gap = new Gap(new SourcePosition("a.yaml", 1), "unknown kind '[x](javascript:alert(1))'");
         var sarif = Write(assessment with { System = assessment.System with { Gaps = [gap] } });
-        var notification = Run(sarif).GetProperty("invocations")[0].GetProperty("toolExecutionNotifications")[0];
+        var notification = GetRun(sarif).GetProperty("invocations")[0].GetProperty("toolExecutionNotifications")[0];
         Assert.Equal(
             "unknown kind '\\[x\\](javascript:alert(1))'.",
             notification.GetProperty("message").GetProperty("text").GetString()
@@ -258,9 +261,9 @@ public sealed class SarifReportTests
     }
 
     [Fact]
-    public void A_rule_brings_the_help_of_its_page()
+    public void A_rule_includes_the_help_text_from_its_page()
     {
-        var rule = Run(Write(Sample.Assessment())).GetProperty("tool").GetProperty("driver").GetProperty("rules")[0];
+        var rule = GetRun(Write(Sample.CreateAssessment())).GetProperty("tool").GetProperty("driver").GetProperty("rules")[0];
         Assert.Equal("SPOF7001", rule.GetProperty("id").GetString());
         Assert.Equal(RuleBook.Find("SPOF7001")!.Markdown, rule.GetProperty("help").GetProperty("markdown").GetString());
         Assert.NotEqual("SPOF7001", rule.GetProperty("name").GetString());
@@ -268,9 +271,9 @@ public sealed class SarifReportTests
     }
 
     [Fact]
-    public void The_invocation_tells_how_well_the_code_was_read()
+    public void The_invocation_reports_how_completely_the_code_was_read()
     {
-        var load = Run(Write(Sample.WithProjects())).GetProperty("invocations")[0].GetProperty("properties");
+        var load = GetRun(Write(Sample.CreateAssessmentWithProjects())).GetProperty("invocations")[0].GetProperty("properties");
 
         Assert.Equal(
             (1, 1),

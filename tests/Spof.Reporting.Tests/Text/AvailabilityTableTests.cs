@@ -8,7 +8,7 @@ public sealed class AvailabilityTableTests
     private const string Catalogue = "k8s:shop/Ingress/web#/catalogue";
 
     [Fact]
-    public void Each_service_has_one_line_with_the_mode_that_is_worse()
+    public void Each_service_has_one_line_with_its_worse_mode()
     {
         Assert.Contains(
             """
@@ -25,7 +25,7 @@ public sealed class AvailabilityTableTests
     }
 
     [Fact]
-    public void In_detail_reading_and_writing_are_told_apart_and_each_figure_has_its_source()
+    public void The_detailed_table_separates_reads_and_writes_and_shows_the_source_of_each_figure()
     {
         var text = Write(TextDetail.Detailed);
         Assert.Contains("  checkout (read)             99.91%", text, StringComparison.Ordinal);
@@ -38,30 +38,36 @@ public sealed class AvailabilityTableTests
     }
 
     [Fact]
-    public void An_estimate_from_figures_of_the_user_alone_shows_its_numbers()
+    public void An_estimate_based_only_on_configured_figures_shows_its_numbers()
     {
-        var assessment = Estimated();
+        var assessment = CreateEstimatedAssessment();
         var answer = assessment.Targets[0].Availability!;
         Assert.Contains(
             "  checkout (write)         99.49%, down 44 hours a year, mostly orders-db; SLO 99.95% missed\n",
             Write(
                 TextDetail.Normal,
-                With(assessment, answer with { EntryPoints = [.. answer.EntryPoints.Select(e => e with { IsStated = true })] })
+                WithAvailability(
+                    assessment,
+                    answer with
+                    {
+                        EntryPoints = [.. answer.EntryPoints.Select(e => e with { IsStated = true })],
+                    }
+                )
             ),
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void Where_nothing_is_known_that_can_fail_there_is_no_figure()
+    public void No_figure_is_shown_if_no_known_component_can_fail()
     {
-        var assessment = Estimated();
+        var assessment = CreateEstimatedAssessment();
         var answer = assessment.Targets[0].Availability!;
         Assert.Contains(
             "  catalogue                not computed: none of its dependencies is known\n",
             Write(
                 TextDetail.Normal,
-                With(
+                WithAvailability(
                     assessment,
                     answer with
                     {
@@ -77,13 +83,13 @@ public sealed class AvailabilityTableTests
     }
 
     [Fact]
-    public void What_could_not_be_computed_says_why_and_without_any_estimate_there_is_no_table()
+    public void A_failed_estimate_shows_its_reason_and_the_table_is_omitted_without_estimates()
     {
-        var assessment = Estimated();
+        var assessment = CreateEstimatedAssessment();
         EntryPointAvailability none = new()
         {
             EntryPointId = Checkout,
-            Mode = Mode.Read,
+            Mode = OperationMode.Read,
             WhyNotExact = "a cycle is too large",
         };
         var answer = assessment.Targets[0].Availability!;
@@ -91,7 +97,7 @@ public sealed class AvailabilityTableTests
             "  checkout                 not computed: a cycle is too large\n",
             Write(
                 TextDetail.Normal,
-                With(
+                WithAvailability(
                     assessment,
                     answer with
                     {
@@ -103,7 +109,7 @@ public sealed class AvailabilityTableTests
         );
         Assert.DoesNotContain(
             "Availability",
-            Write(TextDetail.Normal, With(assessment, answer with { EntryPoints = [none] })),
+            Write(TextDetail.Normal, WithAvailability(assessment, answer with { EntryPoints = [none] })),
             StringComparison.Ordinal
         );
     }
@@ -111,19 +117,19 @@ public sealed class AvailabilityTableTests
     private static string Write(TextDetail detail, Assessment? assessment = null)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        new TextReport(output, assessment ?? Estimated(), detail).Write();
+        new TextReport(output, assessment ?? CreateEstimatedAssessment(), detail).Write();
         return output.ToString();
     }
 
-    private static Assessment With(Assessment assessment, AvailabilityAssessment answer) =>
+    private static Assessment WithAvailability(Assessment assessment, AvailabilityAssessment answer) =>
         assessment with
         {
             Targets = [new TargetAssessment { TargetId = "k8s", Availability = answer }],
         };
 
-    private static Assessment Estimated()
+    private static Assessment CreateEstimatedAssessment()
     {
-        var assessment = Sample.Assessment();
+        var assessment = Sample.CreateAssessment();
         var target = assessment.System.Targets[0];
         assessment = assessment with
         {
@@ -133,24 +139,24 @@ public sealed class AvailabilityTableTests
                 [
                     target with
                     {
-                        Domains = [new Domain("domain:zone/a", DomainKind.Zone, "a", null, [])],
+                        Domains = [new FailureDomain("domain:zone/a", FailureDomainKind.Zone, "a", null, [])],
                         EntryPoints = [target.EntryPoints[0] with { Target = 99.95 }, target.EntryPoints[1]],
                     },
                 ],
             },
         };
-        var db = Share(FailureClass.Instance, target.Components[0].Id, 2628);
-        var zone = Share(FailureClass.Zone, "domain:zone/a", 52.56);
-        return With(
+        var db = CreateShare(FailureClass.Instance, target.Components[0].Id, 2628);
+        var zone = CreateShare(FailureClass.Zone, "domain:zone/a", 52.56);
+        return WithAvailability(
             assessment,
             new AvailabilityAssessment
             {
                 EntryPoints =
                 [
-                    Estimate(Checkout, Mode.Read, 99.91, 99.2, 99.99, db, zone),
-                    Estimate(Checkout, Mode.Write, 99.494, 99.1, 99.89, db, zone),
-                    Estimate(Catalogue, Mode.Read, 99.9978, 99.9, 100, zone),
-                    Estimate(Catalogue, Mode.Write, 99.9978, 99.9, 100, zone),
+                    CreateEstimate(Checkout, OperationMode.Read, 99.91, 99.2, 99.99, db, zone),
+                    CreateEstimate(Checkout, OperationMode.Write, 99.494, 99.1, 99.89, db, zone),
+                    CreateEstimate(Catalogue, OperationMode.Read, 99.9978, 99.9, 100, zone),
+                    CreateEstimate(Catalogue, OperationMode.Write, 99.9978, 99.9, 100, zone),
                 ],
                 Figures =
                 [
@@ -170,12 +176,12 @@ public sealed class AvailabilityTableTests
         );
     }
 
-    private static AvailabilityShare Share(FailureClass failureClass, string node, double minutes) =>
+    private static AvailabilityShare CreateShare(FailureClass failureClass, string node, double minutes) =>
         new(failureClass, node, minutes, 1, 0.5, 0.5, 100, 2);
 
-    private static EntryPointAvailability Estimate(
+    private static EntryPointAvailability CreateEstimate(
         string id,
-        Mode mode,
+        OperationMode mode,
         double percent,
         double low,
         double high,

@@ -4,15 +4,15 @@ namespace Spof.Reporting.Tests.Text;
 
 public sealed class FirstScreenTests
 {
-    private static string Write(Assessment assessment, Screen? screen = null)
+    private static string Write(Assessment assessment, TerminalStyle? screen = null)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        new FirstScreen(output, assessment, screen ?? Screen.None, NextCommands.Default).Write();
+        new ScanSummaryReport(output, assessment, screen ?? TerminalStyle.Plain, FollowUpCommands.Default).Write();
         return output.ToString();
     }
 
-    private static Assessment Known(Assessment assessment) =>
-        With(assessment with { System = assessment.System with { Gaps = [] } }, t =>
+    private static Assessment WithoutUnknowns(Assessment assessment) =>
+        WithChangedTarget(assessment with { System = assessment.System with { Gaps = [] } }, t =>
             t with
             {
                 Unlinked = [],
@@ -20,14 +20,14 @@ public sealed class FirstScreenTests
             }
         );
 
-    private static Assessment With(Assessment assessment, Func<DeploymentTarget, DeploymentTarget> change) =>
+    private static Assessment WithChangedTarget(Assessment assessment, Func<DeploymentTarget, DeploymentTarget> change) =>
         assessment with
         {
             System = assessment.System with { Targets = [.. assessment.System.Targets.Select(change)] },
         };
 
     [Fact]
-    public void It_shows_the_result_then_the_services_then_the_findings_then_the_next_commands() =>
+    public void The_first_screen_shows_the_result_services_findings_and_next_commands_in_order() =>
         Assert.Equal(
             """
             shop: 1 single point of failure (1 error)
@@ -42,13 +42,13 @@ public sealed class FirstScreenTests
             Next: spof explain orders-db · spof fail orders-db · spof scan -o report.html
 
             """,
-            Write(Known(Sample.Assessment()))
+            Write(WithoutUnknowns(Sample.CreateAssessment()))
         );
 
     [Fact]
     public void No_service_gets_an_all_clear_when_an_unread_format_deploys_the_system()
     {
-        var assessment = With(Known(Sample.Assessment()), t => t with { Kind = TargetKind.Code });
+        var assessment = WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t => t with { Kind = TargetKind.Code });
         var unread = new Gap(new SourcePosition("infra", 1), "not read by this version: Terraform")
         {
             Deploys = "Terraform",
@@ -69,14 +69,14 @@ public sealed class FirstScreenTests
     [Fact]
     public void A_service_with_an_unresolved_call_gets_no_all_clear()
     {
-        var call = new UnlinkedEndpoint("prices", "no such host", Sample.Workload("catalogue").Id, [], []);
-        var text = Write(With(Known(Sample.Assessment()), t => t with { Unlinked = [call] }));
+        var call = new UnlinkedEndpoint("prices", "no such host", Sample.CreateWorkload("catalogue").Id, [], []);
+        var text = Write(WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t => t with { Unlinked = [call] }));
         Assert.Matches(@"catalogue  service  .*prices", text);
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void An_accepted_single_point_of_failure_is_no_all_clear()
+    public void An_accepted_single_point_of_failure_prevents_an_all_clear()
     {
         var acceptance = new Acceptance(
             AcceptanceState.Accepted,
@@ -86,7 +86,7 @@ public sealed class FirstScreenTests
             null,
             new SourcePosition(".spof/risks.yml", 1)
         );
-        var assessment = Known(Sample.Assessment(Sample.Finding() with { Acceptance = acceptance }));
+        var assessment = WithoutUnknowns(Sample.CreateAssessment(Sample.CreateFinding() with { Acceptance = acceptance }));
         Assert.StartsWith("shop: 1 accepted single point of failure\n", Write(assessment), StringComparison.Ordinal);
         Assert.StartsWith(
             "shop: no single point of failure\n",
@@ -96,29 +96,33 @@ public sealed class FirstScreenTests
     }
 
     [Theory]
-    [InlineData(new[] { Mode.Read, Mode.Write }, "Takes down checkout.")]
-    [InlineData(new[] { Mode.Write }, "Blocks the writes of checkout.")]
-    [InlineData(new[] { Mode.Start }, "Blocks the startup of checkout.")]
-    public void The_impact_names_the_operations_that_fail(Mode[] modes, string impact) =>
-        Assert.Contains(impact, Write(Sample.Assessment(Sample.Finding() with { Modes = [.. modes] })), StringComparison.Ordinal);
+    [InlineData(new[] { OperationMode.Read, OperationMode.Write }, "Takes down checkout.")]
+    [InlineData(new[] { OperationMode.Write }, "Blocks the writes of checkout.")]
+    [InlineData(new[] { OperationMode.Start }, "Blocks the startup of checkout.")]
+    public void The_impact_names_the_operations_that_fail(OperationMode[] modes, string impact) =>
+        Assert.Contains(
+            impact,
+            Write(Sample.CreateAssessment(Sample.CreateFinding() with { Modes = [.. modes] })),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData(80)]
     [InlineData(60)]
-    public void It_keeps_to_the_width_of_the_terminal(int width)
+    public void The_first_screen_fits_the_terminal_width(int width)
     {
         Finding[] findings =
         [
             .. Enumerable
                 .Range(1, 7)
                 .Select(i =>
-                    Sample.Finding(name: $"orders-db-{i}") with
+                    Sample.CreateFinding(name: $"orders-db-{i}") with
                     {
                         Fix = "Add a standby with automatic failover, and a connection string that follows it.",
                     }
                 ),
         ];
-        var text = Write(Known(Sample.Assessment(findings)), new Screen(width, HasColour: false));
+        var text = Write(WithoutUnknowns(Sample.CreateAssessment(findings)), new TerminalStyle(width, HasColor: false));
         Assert.All(text.Split('\n'), line => Assert.True(line.Length <= width, line));
         Assert.Contains(
             "  deploy/orders-db.yaml:12\n    Takes down checkout. Fix: add a standby",
@@ -129,10 +133,10 @@ public sealed class FirstScreenTests
     }
 
     [Fact]
-    public void Of_many_findings_the_last_share_a_line_so_that_all_fits_on_one_screen()
+    public void The_last_of_many_findings_share_a_line_to_fit_on_one_screen()
     {
-        Finding[] findings = [.. Enumerable.Range(1, 60).Select(i => Sample.Finding(name: $"db-{i}"))];
-        var text = Write(Known(Sample.Assessment(findings)));
+        Finding[] findings = [.. Enumerable.Range(1, 60).Select(i => Sample.CreateFinding(name: $"db-{i}"))];
+        var text = Write(WithoutUnknowns(Sample.CreateAssessment(findings)));
         Assert.True(text.Split('\n').Length <= 25, text);
         Assert.Contains(" more: db-", text, StringComparison.Ordinal);
     }
@@ -140,7 +144,7 @@ public sealed class FirstScreenTests
     [Fact]
     public void Services_that_do_not_fit_are_counted()
     {
-        Component[] workloads = [.. Enumerable.Range(1, 40).Select(i => Sample.Workload($"web-{i}"))];
+        Component[] workloads = [.. Enumerable.Range(1, 40).Select(i => Sample.CreateWorkload($"web-{i}"))];
         var entryPoints = workloads.Select(w => new EntryPoint
         {
             Id = w.Id,
@@ -148,7 +152,7 @@ public sealed class FirstScreenTests
             Kind = EntryPointKind.Ingress,
             ComponentId = w.Id,
         });
-        var assessment = With(Known(Sample.Assessment()), t =>
+        var assessment = WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t =>
             t with
             {
                 Components = [.. t.Components, .. workloads],
@@ -165,10 +169,13 @@ public sealed class FirstScreenTests
     }
 
     [Fact]
-    public void Colours_add_nothing_that_the_words_do_not_say()
+    public void Colors_convey_no_information_beyond_the_text()
     {
-        var plain = Write(Known(Sample.Assessment()));
-        var coloured = Write(Known(Sample.Assessment()), new Screen(Screen.None.Width, HasColour: true));
+        var plain = Write(WithoutUnknowns(Sample.CreateAssessment()));
+        var coloured = Write(
+            WithoutUnknowns(Sample.CreateAssessment()),
+            new TerminalStyle(TerminalStyle.Plain.Width, HasColor: true)
+        );
         Assert.NotEqual(plain, coloured);
         Assert.Equal(plain, System.Text.RegularExpressions.Regex.Replace(coloured, "\e\\[[0-9]+m", ""));
         Assert.DoesNotContain('\e', plain);

@@ -14,7 +14,7 @@ public sealed class TextReportTests
     [Fact]
     public void The_report_shows_the_services_and_each_finding_with_its_evidence_and_fix()
     {
-        var text = Write(Sample.Assessment());
+        var text = Write(Sample.CreateAssessment());
         Assert.Equal(
             """
             shop: 1 single point of failure (1 error)
@@ -41,22 +41,22 @@ public sealed class TextReportTests
         );
     }
 
-    /// <summary>An image that one component alone runs is no joint loss.</summary>
+    /// <summary>An image that only one component runs is not a common-cause failure.</summary>
     [Theory]
     [InlineData(new[] { "web" }, false)]
     [InlineData(new[] { "web", "admin" }, true)]
-    public void What_goes_together_has_a_heading_only_where_there_is_some(string[] takesDown, bool isTold)
+    public void The_common_cause_heading_appears_only_if_there_are_common_cause_failures(string[] takesDown, bool isTold)
     {
-        var loss = new JointLoss
+        var loss = new CommonCauseFailure
         {
-            Cause = JointCause.BadDeployment,
+            Cause = CommonFailureCause.BadDeployment,
             NodeId = "image:web",
             Name = "web:1",
             TakesDown = [.. takesDown],
             Stops = ["k8s:shop/Ingress/web#/checkout"],
         };
         var text = Write(
-            Sample.Assessment() with
+            Sample.CreateAssessment() with
             {
                 Targets = [new TargetAssessment { TargetId = "k8s", JointLosses = [loss] }],
             },
@@ -73,7 +73,7 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void The_fix_of_a_finding_says_what_it_saves()
+    public void The_fix_of_a_finding_shows_its_savings()
     {
         const string Node = "k8s:shop/StatefulSet/orders-db";
         var advice = new Advice
@@ -86,12 +86,12 @@ public sealed class TextReportTests
             Effect = new ChangeEffect
             {
                 Removes = [Node, "k8s:shop/StatefulSet/queue"],
-                Gains = [new AvailabilityGain("k8s:shop/Ingress/web#/checkout", Mode.Write, 99.5, 99.95)],
+                Gains = [new AvailabilityGain("k8s:shop/Ingress/web#/checkout", OperationMode.Write, 99.5, 99.95)],
                 Worth = 1,
                 Cost = 3,
             },
         };
-        var assessment = Sample.Assessment(Sample.Finding() with { Advice = advice.Id }) with
+        var assessment = Sample.CreateAssessment(Sample.CreateFinding() with { Advice = advice.Id }) with
         {
             Targets = [new TargetAssessment { TargetId = "k8s", Advice = [advice] }],
         };
@@ -108,7 +108,7 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void The_first_change_ends_the_report_with_what_it_cures()
+    public void The_report_ends_with_the_first_recommended_change_and_what_it_fixes()
     {
         const string Checkout = "k8s:shop/Ingress/web#/checkout";
         var advice = new Advice
@@ -119,17 +119,17 @@ public sealed class TextReportTests
             Text = "Add a standby.",
             Caution = "Not on the same host.",
             Keeps = [Checkout],
-            Services = Sample.Finding().Services,
+            Services = Sample.CreateFinding().Services,
             Effect = new ChangeEffect
             {
                 Removes = ["k8s:shop/StatefulSet/orders-db"],
-                Gains = [new AvailabilityGain(Checkout, Mode.Write, 99.5, 99.95, IsStated: true)],
+                Gains = [new AvailabilityGain(Checkout, OperationMode.Write, 99.5, 99.95, IsStated: true)],
                 Worth = 1,
                 Cost = 3,
             },
         };
         var second = advice with { Id = "replica:web", Text = "Run two.", Effect = advice.Effect with { Worth = 1000 } };
-        var assessment = Sample.Assessment() with
+        var assessment = Sample.CreateAssessment() with
         {
             Targets = [new TargetAssessment { TargetId = "k8s", Advice = [advice, second] }],
         };
@@ -150,24 +150,24 @@ public sealed class TextReportTests
         var services = Enumerable.Range(1, 42).Select(i => new ServiceImpact { ServiceId = $"s{i}", Name = $"s{i}" });
         Assert.Contains(
             "affects   s1, s2, s3, s4, s5, s6, s7, s8, s9, s10 and 32 more\n",
-            Write(Sample.Assessment(Sample.Finding() with { Services = [.. services] })),
+            Write(Sample.CreateAssessment(Sample.CreateFinding() with { Services = [.. services] })),
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void What_is_left_out_is_said_with_the_reason() =>
+    public void Omitted_items_are_reported_with_the_reason() =>
         Assert.Contains(
             "       skipped   What to change was not asked for.\n",
             Write(
-                Sample.Assessment() with
+                Sample.CreateAssessment() with
                 {
                     Targets =
                     [
                         new TargetAssessment
                         {
                             TargetId = "k8s",
-                            LeftOut = [new LeftOut(AnswerPart.Advice, "What to change was not asked for.")],
+                            LeftOut = [new SkippedAnalysis(AnalysisSection.Advice, "What to change was not asked for.")],
                         },
                     ],
                 }
@@ -175,7 +175,7 @@ public sealed class TextReportTests
             StringComparison.Ordinal
         );
 
-    private static Assessment With(Assessment assessment, Func<DeploymentTarget, DeploymentTarget> change) =>
+    private static Assessment WithChangedTarget(Assessment assessment, Func<DeploymentTarget, DeploymentTarget> change) =>
         assessment with
         {
             System = assessment.System with { Targets = [change(assessment.System.Targets[0])] },
@@ -185,32 +185,39 @@ public sealed class TextReportTests
     [InlineData(TargetRole.Judged, TextDetail.Normal, true)]
     [InlineData(TargetRole.Development, TextDetail.Normal, false)]
     [InlineData(TargetRole.Development, TextDetail.Detailed, true)]
-    public void What_no_entry_point_reaches_is_told_of_a_judged_target_and_of_another_in_detail(
+    public void Unreachable_components_are_shown_for_analyzed_targets_and_for_other_targets_only_in_detail(
         TargetRole role,
         TextDetail detail,
         bool isTold
     )
     {
-        var text = Write(With(Sample.Assessment(), t => t with { Role = role, Unreached = [t.Components[0].Id] }), detail);
+        var text = Write(
+            WithChangedTarget(Sample.CreateAssessment(), t => t with { Role = role, Unreached = [t.Components[0].Id] }),
+            detail
+        );
         Assert.Equal(isTold, text.Contains("No caller found for orders-db\n", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void A_target_without_entry_points_says_that_nothing_was_judged()
+    public void A_target_without_entry_points_reports_that_nothing_was_analyzed()
     {
-        var text = Write(With(Sample.Assessment(), t => t with { EntryPoints = [], Unreached = [t.Components[0].Id] }));
+        var text = Write(
+            WithChangedTarget(Sample.CreateAssessment(), t => t with { EntryPoints = [], Unreached = [t.Components[0].Id] })
+        );
         Assert.Contains("No entry point was found. Add one under 'entryPoints' in spof.yml.\n\n", text, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData(5, null)]
     [InlineData(7, "and 2 more")]
-    public void Of_what_lies_in_a_domain_the_first_five_lines_are_shown(int lines, string? rest)
+    public void The_first_five_lines_of_the_contents_of_a_domain_are_shown(int lines, string? rest)
     {
         var chain = Enumerable
             .Range(1, lines)
-            .Select(i => Sample.At(EvidenceLayer.Manifest, $"deploy/{i}.yaml", 3, "nodeName: h1"));
-        var text = Write(Sample.Assessment(Sample.Finding("SPOF7003") with { Class = FailureClass.Host, Chain = [.. chain] }));
+            .Select(i => Sample.CreateEvidence(EvidenceLayer.Manifest, $"deploy/{i}.yaml", 3, "nodeName: h1"));
+        var text = Write(
+            Sample.CreateAssessment(Sample.CreateFinding("SPOF7003") with { Class = FailureClass.Host, Chain = [.. chain] })
+        );
         Assert.Equal(5, text.Split("nodeName: h1").Length - 1);
         Assert.Equal(rest is not null, text.Contains($"                 {rest ?? "and"}", StringComparison.Ordinal));
     }
@@ -220,23 +227,29 @@ public sealed class TextReportTests
     [InlineData("SPOF7001", FailureClass.ThirdParty, "host:api.stripe.com", "src/Orders/Program.cs:21")]
     [InlineData("SPOF7001", FailureClass.Instance, "host:db.corp.internal", "src/Orders/Program.cs:21")]
     [InlineData("SPOF4001", null, "code:Orders/CartStore", "src/Orders/Program.cs:21")]
-    public void On_the_first_screen_a_finding_points_at_what_a_person_would_change(
+    public void A_finding_on_the_first_screen_points_to_the_line_to_change(
         string rule,
         FailureClass? failureClass,
         string node,
         string place
     )
     {
-        var finding = Sample.Finding(rule) with { Class = failureClass, NodeId = node };
-        Assert.Contains($"  {place}\n", Write(Sample.Assessment(finding), TextDetail.Minimal), StringComparison.Ordinal);
+        var finding = Sample.CreateFinding(rule) with { Class = failureClass, NodeId = node };
+        Assert.Contains($"  {place}\n", Write(Sample.CreateAssessment(finding), TextDetail.Minimal), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_project_that_no_workload_runs_is_no_endpoint()
+    public void A_project_that_no_workload_runs_is_not_an_endpoint()
     {
         var project = new UnlinkedEndpoint("Tools", "no workload of this target runs the project", "code:Tools", [], []);
         var text = Write(
-            With(Sample.Assessment(), t => t with { Unlinked = [project], Coverage = new Coverage(1, 1, 1, 1) }),
+            WithChangedTarget(Sample.CreateAssessment(), t =>
+                t with
+                {
+                    Unlinked = [project],
+                    Coverage = new Coverage(1, 1, 1, 1),
+                }
+            ),
             TextDetail.Detailed
         );
         Assert.Contains("not deployed  Tools (code:Tools)", text, StringComparison.Ordinal);
@@ -247,16 +260,16 @@ public sealed class TextReportTests
     [Fact]
     public void Notes_are_counted_and_shown_only_in_detail()
     {
-        var assessment = Sample.Assessment(Sample.Finding("SPOF7002", FindingLevel.Note));
+        var assessment = Sample.CreateAssessment(Sample.CreateFinding("SPOF7002", FindingLevel.Note));
         Assert.Contains("1 note (SPOF7002 1)", Write(assessment), StringComparison.Ordinal);
         Assert.DoesNotContain("NOTE ", Write(assessment), StringComparison.Ordinal);
         Assert.Contains("NOTE ", Write(assessment, TextDetail.Detailed), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_note_is_listed_and_is_no_unread_input()
+    public void A_note_is_listed_and_does_not_count_as_unread_input()
     {
-        var assessment = Sample.Assessment();
+        var assessment = Sample.CreateAssessment();
         var note = new Gap(new SourcePosition("override.yml", 1), "Compose: not used", GapKind.Note);
         var text = Write(assessment with { System = assessment.System with { Gaps = [note] } }, TextDetail.Detailed);
         Assert.Contains("note        override.yml:1: Compose: not used\n", text, StringComparison.Ordinal);
@@ -264,11 +277,11 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void Detail_lists_what_was_not_linked_not_read_and_assumed()
+    public void The_detailed_report_lists_unlinked_addresses_unread_inputs_and_assumptions()
     {
         var text = string.Join(
             ' ',
-            Write(Sample.Assessment(), TextDetail.Detailed).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            Write(Sample.CreateAssessment(), TextDetail.Detailed).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
         );
         Assert.Contains(
             "ordrs-db (code:Orders): nothing answers to the name; similar: k8s:shop/StatefulSet/orders-db",
@@ -280,9 +293,9 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void A_finding_names_its_target_only_where_several_are_judged()
+    public void A_finding_names_its_target_only_if_several_targets_are_analyzed()
     {
-        var one = Sample.Assessment();
+        var one = Sample.CreateAssessment();
         var two = one with
         {
             System = one.System with { Targets = [one.System.Targets[0], one.System.Targets[0] with { Id = "k8s:blog" }] },
@@ -292,9 +305,9 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void What_is_accepted_still_stops_the_entry_point_and_is_no_finding_any_more()
+    public void An_accepted_risk_still_affects_the_entry_point_but_is_not_a_finding()
     {
-        var accepted = Sample.Finding() with
+        var accepted = Sample.CreateFinding() with
         {
             Acceptance = new Acceptance(
                 AcceptanceState.Accepted,
@@ -305,25 +318,25 @@ public sealed class TextReportTests
                 new SourcePosition(".spof/risks.yml", 1)
             ),
         };
-        var text = Write(Sample.Assessment(accepted, Sample.Finding(level: FindingLevel.None)));
+        var text = Write(Sample.CreateAssessment(accepted, Sample.CreateFinding(level: FindingLevel.None)));
         Assert.Contains("  checkout   service  requires orders-db (accepted)\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain("ERROR", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_statement_that_applies_to_nothing_is_shown_always_and_is_no_unread_input()
+    public void An_unmatched_setting_is_always_shown_and_does_not_count_as_unread_input()
     {
-        var assessment = Sample.Assessment();
-        var remark = new Remark(new SourcePosition("spof.yml", 3), "'nodes' match 'x' matches nothing");
+        var assessment = Sample.CreateAssessment();
+        var remark = new SettingRemark(new SourcePosition("spof.yml", 3), "'nodes' match 'x' matches nothing");
         var text = Write(assessment with { System = assessment.System with { Gaps = [], Remarks = [remark] } });
         Assert.Contains("WARN   spof.yml:3  'nodes' match 'x' matches nothing\n", text, StringComparison.Ordinal);
         Assert.Contains(" 0 inputs not read", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void The_same_gap_in_many_places_is_said_once()
+    public void The_same_gap_in_many_locations_is_reported_once()
     {
-        var assessment = Sample.Assessment();
+        var assessment = Sample.CreateAssessment();
         Gap Chart(string path) => new(new SourcePosition(path, 1), "Helm chart, not rendered");
         var text = Write(
             assessment with
@@ -338,7 +351,7 @@ public sealed class TextReportTests
     [Fact]
     public void The_first_broken_input_is_named_and_the_rest_counted()
     {
-        var assessment = Sample.Assessment();
+        var assessment = Sample.CreateAssessment();
         string With(int errors) =>
             Write(
                 assessment with
@@ -370,12 +383,15 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void Detail_lists_what_the_manifests_leave_open()
+    public void The_detailed_report_lists_the_unknowns_of_the_manifests()
     {
-        var assessment = Sample.Assessment();
+        var assessment = Sample.CreateAssessment();
         var target = assessment.System.Targets[0] with
         {
-            Unknowns = [new Unknown("k8s:shop/Service/db", "no workload carries the labels", new SourcePosition("db.yaml", 4))],
+            Unknowns =
+            [
+                new UnknownFact("k8s:shop/Service/db", "no workload carries the labels", new SourcePosition("db.yaml", 4)),
+            ],
         };
         var text = Write(assessment with { System = assessment.System with { Targets = [target] } }, TextDetail.Detailed);
         Assert.Contains(
@@ -388,12 +404,12 @@ public sealed class TextReportTests
     [Fact]
     public void Quiet_prints_nothing_when_there_is_nothing_to_act_on()
     {
-        Assert.Equal("", Write(Sample.Assessment() with { Findings = [] }, TextDetail.Quiet));
-        Assert.NotEqual("", Write(Sample.Assessment(), TextDetail.Quiet));
+        Assert.Equal("", Write(Sample.CreateAssessment() with { Findings = [] }, TextDetail.Quiet));
+        Assert.NotEqual("", Write(Sample.CreateAssessment(), TextDetail.Quiet));
     }
 
     [Fact]
-    public void Quiet_takes_an_accepted_finding_for_nothing_to_act_on()
+    public void Quiet_treats_an_accepted_finding_as_not_actionable()
     {
         var acceptance = new Acceptance(
             AcceptanceState.Accepted,
@@ -403,34 +419,43 @@ public sealed class TextReportTests
             null,
             new SourcePosition(".spof/risks.yml", 1)
         );
-        Assert.Equal("", Write(Sample.Assessment(Sample.Finding() with { Acceptance = acceptance }), TextDetail.Quiet));
+        Assert.Equal(
+            "",
+            Write(Sample.CreateAssessment(Sample.CreateFinding() with { Acceptance = acceptance }), TextDetail.Quiet)
+        );
         Assert.NotEqual(
             "",
             Write(
-                Sample.Assessment(Sample.Finding() with { Acceptance = acceptance with { State = AcceptanceState.Grace } }),
+                Sample.CreateAssessment(
+                    Sample.CreateFinding() with
+                    {
+                        Acceptance = acceptance with { State = AcceptanceState.Grace },
+                    }
+                ),
                 TextDetail.Quiet
             )
         );
     }
 
     [Fact]
-    public void Scanned_text_cannot_steer_the_terminal()
+    public void Scanned_text_cannot_inject_terminal_control_sequences()
     {
-        var hostile = Sample.Finding(name: "db\u001b]0;x\u0007\r\nERROR fake") with
+        var hostile = Sample.CreateFinding(name: "db\u001b]0;x\u0007\r\nERROR fake") with
         {
-            Chain = [Sample.At(EvidenceLayer.Manifest, "a\u001b[2J.yaml", 1, "x\u202Ey")],
+            Chain = [Sample.CreateEvidence(EvidenceLayer.Manifest, "a\u001b[2J.yaml", 1, "x\u202Ey")],
         };
-        var text = Write(Sample.Assessment(hostile), TextDetail.Detailed);
+        var text = Write(Sample.CreateAssessment(hostile), TextDetail.Detailed);
         Assert.DoesNotContain(text, c => c is '\u001b' or '\u0007' or '\r' or '\u202E');
         Assert.DoesNotContain("\nERROR fake", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Detail_tells_who_read_the_projects_and_how_much_of_them_was_understood()
+    public void The_detailed_report_shows_how_projects_were_loaded_and_how_much_was_resolved()
     {
         var text = string.Join(
             ' ',
-            Write(Sample.WithProjects(), TextDetail.Detailed).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            Write(Sample.CreateAssessmentWithProjects(), TextDetail.Detailed)
+                .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
         );
 
         Assert.Contains(
@@ -438,7 +463,11 @@ public sealed class TextReportTests
             text,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("may be remote", Write(Sample.WithProjects(), TextDetail.Normal), StringComparison.Ordinal);
-        Assert.DoesNotContain("may be remote", Write(Sample.Assessment(), TextDetail.Detailed), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "may be remote",
+            Write(Sample.CreateAssessmentWithProjects(), TextDetail.Normal),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain("may be remote", Write(Sample.CreateAssessment(), TextDetail.Detailed), StringComparison.Ordinal);
     }
 }

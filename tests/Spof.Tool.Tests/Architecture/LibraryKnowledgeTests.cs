@@ -5,8 +5,9 @@ using System.Text.RegularExpressions;
 namespace Spof.Tool.Tests.Architecture;
 
 /// <summary>
-/// What several files need to know about a library belongs in its model. The tests count the C# files that quote a client, service,
-/// entry point or exception of a model. <c>RepeatedLibraryNames.txt</c> lists the repetitions that predate the models, and must only shrink.
+/// Library knowledge that several files need belongs in the library's model. These tests count the C# files that quote a client,
+/// service, entry point or exception of a model. <c>RepeatedLibraryNames.txt</c> lists the repetitions that predate the models,
+/// and must only shrink.
 /// </summary>
 public sealed partial class LibraryKnowledgeTests
 {
@@ -86,7 +87,7 @@ public sealed partial class LibraryKnowledgeTests
             .Where(name => name.Count(char.IsUpper) > 1)
             .ToHashSet();
         var counts = sources
-            .SelectMany(source => QuotedName().Matches(source).Select(match => match.Groups[1].Value).Distinct())
+            .SelectMany(source => GetQuotedNameRegex().Matches(source).Select(match => match.Groups[1].Value).Distinct())
             .Where(names.Contains)
             .CountBy(name => name)
             .Where(name => name.Value > 1);
@@ -108,5 +109,5 @@ public sealed partial class LibraryKnowledgeTests
         };
 
     [GeneratedRegex("""["](?:\w+\.)*(\w+)(?:`\d)?["]""")]
-    private static partial Regex QuotedName();
+    private static partial Regex GetQuotedNameRegex();
 }

@@ -2,10 +2,12 @@ using System.Xml.Linq;
 
 namespace Spof.Tool.Tests.Architecture;
 
-/// <summary>Data flows one way: read → link → analyse → report. Nothing below knows what is above.</summary>
+/// <summary>
+/// Verifies that data flows in one direction: read → link → analyze → report. Lower layers do not reference higher ones.
+/// </summary>
 public sealed class ReferenceDirectionTests
 {
-    /// <summary>What each room may use, as <c>docs/architecture.md</c> draws it.</summary>
+    /// <summary>The allowed references of each project, as shown in <c>docs/architecture.md</c>.</summary>
     private static readonly Dictionary<string, string[]> Allowed = new(StringComparer.Ordinal)
     {
         ["SpofAnalyzers"] = [],
@@ -39,14 +41,14 @@ public sealed class ReferenceDirectionTests
     );
 
     [Fact]
-    public void Every_room_is_drawn() =>
+    public void Every_project_is_in_the_architecture_diagram() =>
         Assert.Equal(
             Allowed.Keys.Order(StringComparer.Ordinal),
             ProjectFiles.Select(f => Path.GetFileNameWithoutExtension(f)!).Order(StringComparer.Ordinal)
         );
 
     [Fact]
-    public void References_run_only_in_the_drawn_direction()
+    public void Project_references_follow_the_architecture_diagram()
     {
         foreach (var file in ProjectFiles)
         {

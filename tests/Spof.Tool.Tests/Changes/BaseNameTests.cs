@@ -17,18 +17,18 @@ public sealed class BaseNameTests
     [InlineData("main", "diff git:main --merge-base --format json", 0, "\"isWorse\": true")]
     [InlineData("main", "scan --baseline ./main", 0, "nothing new")]
     [InlineData("other", "scan --baseline other", 0, "nothing new")]
-    public async Task A_file_is_the_baseline_only_if_its_name_cannot_mean_a_commit(
+    public async Task A_file_is_the_baseline_only_if_its_name_cannot_refer_to_a_commit(
         string file,
         string command,
         int expected,
         string text
     )
     {
-        using var shop = new Shop();
-        shop.Write("deploy/app.yaml", Shop.WithWeb(2));
-        await Programs.CommitAsync(shop.Folder);
-        shop.Write("deploy/app.yaml", Shop.Manifest);
-        await shop.ScanAsync("-o", "json=" + shop.Path(file));
+        using var shop = new ShopFixture();
+        shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
+        await ExternalPrograms.CommitAsync(shop.Folder);
+        shop.Write("deploy/app.yaml", ShopFixture.Manifest);
+        await shop.ScanAsync("-o", "json=" + shop.GetPath(file));
 
         var (code, output, error) = await SpofProcess.RunAsync(command.Split(' '), workingDirectory: shop.Folder);
 

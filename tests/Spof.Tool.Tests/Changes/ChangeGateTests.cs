@@ -43,11 +43,11 @@ public sealed class ChangeGateTests : IDisposable
         { name: DB, value: "postgres://orders-db-rw/orders" }, { name: KEY, valueFrom: { secretKeyRef: { name: keys, key: signing } } }
         """;
 
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public ChangeGateTests()
     {
-        File.Delete(_shop.Path("deploy/app.yaml"));
+        File.Delete(_shop.GetPath("deploy/app.yaml"));
         _shop.Write("deploy/web.yaml", CreateDeployment("web", Variables, AntiAffinity));
         _shop.Write("deploy/web-service.yaml", CreateService("web"));
         _shop.Write("deploy/blog.yaml", CreateDeployment("blog"));
@@ -209,7 +209,7 @@ public sealed class ChangeGateTests : IDisposable
     [Theory]
     [InlineData(0, 1)]
     [InlineData(2, 0)]
-    public async Task A_paused_autoscaler_holds_its_count(int replicas, int exitCode)
+    public async Task A_paused_autoscaler_keeps_its_replica_count(int replicas, int exitCode)
     {
         var scaler = $$"""
             apiVersion: keda.sh/v1alpha1
@@ -235,7 +235,7 @@ public sealed class ChangeGateTests : IDisposable
     [Fact]
     public async Task Declaring_a_replica_count_that_became_unknown_passes()
     {
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         Replace("web.yaml", "replicas: 2", "replicas: ${COUNT}");
         _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]");
 
@@ -282,9 +282,9 @@ public sealed class ChangeGateTests : IDisposable
     }
 
     [Fact]
-    public async Task A_service_that_was_already_stopped_is_no_new_outage()
+    public async Task A_service_that_was_already_down_is_not_a_new_outage()
     {
-        Directory.Delete(_shop.Path("deploy"), recursive: true);
+        Directory.Delete(_shop.GetPath("deploy"), recursive: true);
         _shop.Write(
             "compose.yaml",
             """
@@ -322,7 +322,7 @@ public sealed class ChangeGateTests : IDisposable
         const string Functions =
             "service: reports\nprovider: { name: aws }\nfunctions: { export: { handler: Reports::Export, timeout: 10 } }\n";
         _shop.Write("serverless.yml", Functions);
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         Assert.Equal("", (await _shop.ScanAsync("--since", "HEAD", "--format", "comment")).Out);
         _shop.Write("serverless.yml", Functions.Replace("10", "20", StringComparison.Ordinal));
 
@@ -337,13 +337,13 @@ public sealed class ChangeGateTests : IDisposable
     {
         _shop.Write("compose.yaml", "services: { web: { image: shop/web, ports: ['80'], deploy: { replicas: 2 } } }");
 
-        var findings = await ChangeAsync(1, () => Directory.Delete(_shop.Path("deploy"), recursive: true));
+        var findings = await ChangeAsync(1, () => Directory.Delete(_shop.GetPath("deploy"), recursive: true));
 
         Assert.StartsWith("new error SPOF7070 The deployment 'k8s' was removed", findings[0], StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_second_replica_of_a_stock_database_is_an_error_and_no_fix()
+    public async Task A_second_replica_of_a_stock_database_is_an_error_and_not_a_fix()
     {
         _shop.Write("deploy/database.yaml", CreateDeployment("orders-db-rw") + "\n---\n" + CreateService("orders-db-rw"));
         Replace("database.yaml", "shop/orders-db-rw", "postgres:17");
@@ -371,7 +371,7 @@ public sealed class ChangeGateTests : IDisposable
         });
 
         Assert.StartsWith("new warning SPOF7001 'pool' runs 1 instance", Assert.Single(findings), StringComparison.Ordinal);
-        Assert.Matches(@"down\s+web", (await _shop.AskAsync("fail", "orders-db")).Out);
+        Assert.Matches(@"down\s+web", (await _shop.RunOnFolderAsync("fail", "orders-db")).Out);
     }
 
     [Fact]
@@ -385,12 +385,12 @@ public sealed class ChangeGateTests : IDisposable
     [Fact]
     public async Task An_accepted_outage_passes_and_is_in_the_comment()
     {
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         Replace("blog.yaml", "replicas: 2", "replicas: 0");
-        var result = _shop.Path("spof.json");
+        var result = _shop.GetPath("spof.json");
         await _shop.ScanAsync("--since", "HEAD", "-o", result);
 
-        var accepted = await _shop.AskAsync(
+        var accepted = await _shop.RunOnFolderAsync(
             "risk",
             "accept",
             "blog",
@@ -403,7 +403,7 @@ public sealed class ChangeGateTests : IDisposable
             "--until",
             "30d"
         );
-        await _shop.AskAsync("risk", "prune");
+        await _shop.RunOnFolderAsync("risk", "prune");
         var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment");
 
         Assert.True(accepted.Code == 0, accepted.Error);
@@ -417,7 +417,7 @@ public sealed class ChangeGateTests : IDisposable
     [InlineData("gate: { failOn: none }", "gate.failOn from error to none")]
     public async Task A_change_of_the_settings_that_hides_a_finding_is_in_the_comment(string settings, string expected)
     {
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         Replace("blog.yaml", "replicas: 2", "replicas: 1");
         _shop.Write("spof.yml", settings);
 
@@ -430,7 +430,7 @@ public sealed class ChangeGateTests : IDisposable
     [Fact]
     public async Task A_change_of_the_settings_that_hides_nothing_has_no_comment()
     {
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         _shop.Write("spof.yml", "system: store\ngate: { failOn: warning }");
 
         var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment");
@@ -448,7 +448,7 @@ public sealed class ChangeGateTests : IDisposable
             "deploy/chart/templates/blog.yaml",
             CreateDeployment("blog").Replace("replicas: 2", "replicas: {{ .Values.replicas }}", StringComparison.Ordinal)
         );
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         Replace("chart/values.yaml", "replicas: 2", "replicas: 0");
 
         var (_, annotations, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "github");
@@ -460,7 +460,7 @@ public sealed class ChangeGateTests : IDisposable
     public async Task The_annotation_of_a_known_component_moves_to_the_line_that_makes_it_worse()
     {
         Replace("database.yaml", "instances: 3", "instances: 1");
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         Replace("blog.yaml", "env: []", "env: [{ name: DB, value: 'postgres://orders-db-rw/blog' }]");
 
         var (_, annotations, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "github");
@@ -469,7 +469,7 @@ public sealed class ChangeGateTests : IDisposable
     }
 
     [Fact]
-    public async Task A_baseline_of_the_first_version_is_rejected()
+    public async Task A_version_1_baseline_is_rejected()
     {
         _shop.Write(".spof/baseline.json", """{ "baselineVersion": 1, "findings": [], "entryPoints": [], "broken": [] }""");
 
@@ -504,28 +504,28 @@ public sealed class ChangeGateTests : IDisposable
 
     private void Replace(string file, string before, string after)
     {
-        var text = File.ReadAllText(_shop.Path($"deploy/{file}"));
+        var text = File.ReadAllText(_shop.GetPath($"deploy/{file}"));
         Assert.Contains(before, text, StringComparison.Ordinal);
         _shop.Write($"deploy/{file}", text.Replace(before, after, StringComparison.Ordinal));
     }
 
-    private void Delete(params string[] files) => Array.ForEach(files, file => File.Delete(_shop.Path($"deploy/{file}")));
+    private void Delete(params string[] files) => Array.ForEach(files, file => File.Delete(_shop.GetPath($"deploy/{file}")));
 
     /// <summary>Makes a change and checks that a commit and a baseline file give the same exit code and findings.</summary>
     /// <returns>The changed errors and warnings, as "change severity rule message".</returns>
     private async Task<string[]> ChangeAsync(int exitCode, Action change)
     {
-        await _shop.AskAsync("baseline", "create");
-        await Programs.CommitAsync(_shop.Folder);
+        await _shop.RunOnFolderAsync("baseline", "create");
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         change();
 
         var results = new List<string[]>();
-        foreach (var baseline in new[] { "HEAD", _shop.Path(".spof/baseline.json") })
+        foreach (var baseline in new[] { "HEAD", _shop.GetPath(".spof/baseline.json") })
         {
             var (code, text, error) = await _shop.ScanAsync("--baseline", baseline, "--new-only");
             Assert.True(code == exitCode, text + error);
             var changes = JsonElement
-                .Parse((await _shop.AskAsync("diff", baseline, "--format", "json")).Out)
+                .Parse((await _shop.RunOnFolderAsync("diff", baseline, "--format", "json")).Out)
                 .GetProperty("findings");
             results.Add([
                 .. changes

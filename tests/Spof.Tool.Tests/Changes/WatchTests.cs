@@ -5,22 +5,26 @@ namespace Spof.Tool.Tests.Changes;
 public sealed class WatchTests
 {
     [Fact(Timeout = 300_000)]
-    public async Task A_save_is_answered_with_what_it_changed_and_a_broken_file_cures_nothing()
+    public async Task Saving_a_file_prints_the_changes_and_a_broken_file_fixes_nothing()
     {
-        using var shop = new Shop();
-        shop.Write("deploy/app.yaml", Shop.WithWeb(2));
+        using var shop = new ShopFixture();
+        shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
         using var spof = SpofProcess.Start(["watch", shop.Folder]);
         try
         {
-            await UntilAsync(spof.StandardOutput, "orders-db");
-            await UntilAsync(spof.StandardError, "Watching for changes");
+            await ReadUntilAsync(spof.StandardOutput, "orders-db");
+            await ReadUntilAsync(spof.StandardError, "Watching for changes");
 
-            Save(Shop.Manifest + "\n---\nkind: [");
-            await UntilAsync(spof.StandardError, "deploy/app.yaml:");
-            Save(Shop.Manifest);
+            Save(ShopFixture.Manifest + "\n---\nkind: [");
+            await ReadUntilAsync(spof.StandardError, "deploy/app.yaml:");
+            Save(ShopFixture.Manifest);
 
-            await UntilAsync(spof.StandardOutput, ": 1 new, 2 in total");
-            Assert.DoesNotContain("orders-db", await UntilAsync(spof.StandardOutput, "new       web"), StringComparison.Ordinal);
+            await ReadUntilAsync(spof.StandardOutput, ": 1 new, 2 in total");
+            Assert.DoesNotContain(
+                "orders-db",
+                await ReadUntilAsync(spof.StandardOutput, "new       web"),
+                StringComparison.Ordinal
+            );
         }
         finally
         {
@@ -28,16 +32,16 @@ public sealed class WatchTests
             await spof.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
-        // As an editor does it, so that no scan meets an empty file.
+        // Saves the way an editor does, so that no scan sees an empty file.
         void Save(string text)
         {
             shop.Write("deploy/app.swap", text);
-            File.Move(shop.Path("deploy/app.swap"), shop.Path("deploy/app.yaml"), overwrite: true);
+            File.Move(shop.GetPath("deploy/app.swap"), shop.GetPath("deploy/app.yaml"), overwrite: true);
         }
     }
 
-    /// <returns>All lines up to the one that holds the text.</returns>
-    private static async Task<string> UntilAsync(StreamReader stream, string text)
+    /// <returns>All lines up to the one that contains the text.</returns>
+    private static async Task<string> ReadUntilAsync(StreamReader stream, string text)
     {
         var read = "";
         while (!read.Contains(text, StringComparison.Ordinal))

@@ -2,7 +2,10 @@ using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.Clouds;
 
-/// <summary>Infrastructure of others. Each line was compared with the files: instances, named zones, and what is needed.</summary>
+/// <summary>
+/// Tests third-party infrastructure code. The instances, named zones and dependencies in each case were checked against the
+/// files.
+/// </summary>
 public sealed class CloudCorpusTests
 {
     [Theory]
@@ -13,12 +16,12 @@ public sealed class CloudCorpusTests
     [InlineData("terraform-aws-rds", "complete-mysql-default", "1 >")]
     [InlineData("todo-csharp-sql", "app-api", "1 > kv Todo")]
     [InlineData("eshop-on-dapr", "catalog-api", "1 > seq kv sb Microsoft.eShopOnDapr.Services.CatalogDb")]
-    public async Task A_component_is_as_its_files_say(string tree, string name, string expected)
+    public async Task Each_component_matches_its_source_files(string tree, string name, string expected)
     {
-        var target = (await Scanned.CorpusAsync(tree)).System.Targets.First(t => t.Components.Any(c => c.Name == name));
+        var target = (await Scanned.ScanCorpusAsync(tree)).System.Targets.First(t => t.Components.Any(c => c.Name == name));
         var component = target.Components.Single(c => c.Name == name);
         var zones = component
-            .Placements.Where(p => p.Kind == Model.DomainKind.Zone)
+            .Placements.Where(p => p.Kind == Model.FailureDomainKind.Zone)
             .SelectMany(p => p.Shares, (_, share) => share.DomainId.Split('/')[1]);
         var needs = target
             .Dependencies.Where(d => d.From == component.Id)

@@ -3,7 +3,7 @@ using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Clouds;
 
-/// <summary>A program with the infrastructure that deploys it.</summary>
+/// <summary>Tests a program together with the infrastructure that deploys it.</summary>
 public sealed class CloudSystemTests
 {
     private const string Database = """
@@ -157,13 +157,13 @@ public sealed class CloudSystemTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task The_database_without_a_standby_is_an_error_in_every_form_and_its_twin_is_clean(string form)
+    public async Task A_database_is_an_error_without_a_standby_and_passes_with_one_in_every_format(string form)
     {
-        var weak = await Desk(false, Forms[form]).ScanAsync();
+        var weak = await CreateDeskSystem(false, Forms[form]).ScanAsync();
 
-        Assert.Equal("Error SPOF7001 loans", Verdict(weak));
+        Assert.Equal("Error SPOF7001 loans", DescribeResult(weak));
         Assert.Equal(EvidenceLayer.Code, weak.Findings[0].Chain[0].Layer);
-        Assert.Equal("", Verdict(await Desk(true, Forms[form]).ScanAsync()));
+        Assert.Equal("", DescribeResult(await CreateDeskSystem(true, Forms[form]).ScanAsync()));
     }
 
     [Theory]
@@ -174,21 +174,24 @@ public sealed class CloudSystemTests
         "Warning SPOF7004 eu-west-1a"
     )]
     [InlineData("single_nat_gateway = false", "single_nat_gateway = true", "")]
-    public async Task Tasks_and_their_zones_count(string written, string changed, string verdict) =>
-        Assert.Equal(verdict, Verdict(await Desk(true, ("main.tf", Database + Service.Replace(written, changed))).ScanAsync()));
+    public async Task The_task_count_and_zones_affect_the_result(string written, string changed, string verdict) =>
+        Assert.Equal(
+            verdict,
+            DescribeResult(await CreateDeskSystem(true, ("main.tf", Database + Service.Replace(written, changed))).ScanAsync())
+        );
 
     [Theory]
     [InlineData("true", "Error SPOF7001 api.stripe.com, Warning SPOF7004 eu-west-1a")]
     [InlineData("false", "Error SPOF7001 api.stripe.com")]
-    public async Task One_NAT_gateway_matters_where_a_third_party_is_called(string isSingle, string verdict) =>
+    public async Task A_single_NAT_gateway_is_reported_if_a_third_party_is_called(string isSingle, string verdict) =>
         Assert.Equal(
             verdict,
-            Verdict(
-                await Desk(
+            DescribeResult(
+                await CreateDeskSystem(
                         true,
                         ("main.tf", Database + Service.Replace("single_nat_gateway = false", "single_nat_gateway = " + isSingle))
                     )
-                    .Program(
+                    .AddProgram(
                         "desk",
                         "",
                         """app.MapGet("/", () => new HttpClient().GetStringAsync("https://api.stripe.com/v1"));"""
@@ -201,11 +204,14 @@ public sealed class CloudSystemTests
     [InlineData("zoneRedundant: true", "zoneRedundant: false", "Warning SPOF6002 front")]
     [InlineData("'ZoneRedundant'", "'SameZone'", "Warning SPOF7004 loans")]
     [InlineData("name: 'loans-${token}'", "name: 'loans-${token}', location: 'ukwest'", "Warning SPOF7004 ukwest")]
-    public async Task A_zone_is_told_once(string written, string changed, string verdict) =>
+    public async Task A_zone_is_reported_once(string written, string changed, string verdict) =>
         Assert.Equal(
             verdict,
-            Verdict(
-                await Desk(true, ("infra/main.bicep", Forms["a reference to a vault"][0].Text.Replace(written, changed)))
+            DescribeResult(
+                await CreateDeskSystem(
+                        true,
+                        ("infra/main.bicep", Forms["a reference to a vault"][0].Text.Replace(written, changed))
+                    )
                     .ScanAsync()
             )
         );
@@ -213,23 +219,25 @@ public sealed class CloudSystemTests
     [Theory]
     [InlineData("postgres", "Warning SPOF7001 loans")]
     [InlineData("mysql", "")]
-    public async Task Without_an_address_a_client_in_a_cluster_is_taken_to_use_the_only_store_of_its_product(
+    public async Task A_client_without_an_address_is_assumed_to_use_the_only_store_of_its_product(
         string engine,
         string verdict
     ) =>
         Assert.Equal(
             verdict,
-            Verdict(await Desk(false, ("main.tf", Database.Replace("postgres", engine))).Deploy("desk", 2).ScanAsync())
+            DescribeResult(
+                await CreateDeskSystem(false, ("main.tf", Database.Replace("postgres", engine))).Deploy("desk", 2).ScanAsync()
+            )
         );
 
     [Theory]
     [InlineData(1, "Warning SPOF7001 nodes")]
     [InlineData(3, "")]
-    public async Task Pods_need_the_nodes_of_their_cluster(int count, string verdict) =>
+    public async Task Pods_require_the_nodes_of_their_cluster(int count, string verdict) =>
         Assert.Equal(
             verdict,
-            Verdict(
-                await Desk(
+            DescribeResult(
+                await CreateDeskSystem(
                         true,
                         (
                             "main.tf",
@@ -249,11 +257,11 @@ public sealed class CloudSystemTests
         "tolerations: [{ key: use, value: batch, effect: NoSchedule }], nodeSelector: { agentpool: batch, kubernetes.io/os: linux }",
         "Warning SPOF7001 nodes-batch"
     )]
-    public async Task Pods_run_on_the_pools_that_they_tolerate_and_choose(int count, string pod, string verdict) =>
+    public async Task Pods_run_on_the_pools_that_match_their_tolerations_and_selectors(int count, string pod, string verdict) =>
         Assert.Equal(
             verdict,
-            Verdict(
-                await Desk(
+            DescribeResult(
+                await CreateDeskSystem(
                         true,
                         (
                             "main.tf",
@@ -280,16 +288,20 @@ public sealed class CloudSystemTests
         "Error SPOF7001 loans"
     )]
     [InlineData("""TimerTrigger("0 0 * * * *")""", "job Loans", "Warning SPOF7001 loans")]
-    public async Task The_trigger_of_a_function_says_whether_somebody_waits_for_it(string trigger, string entry, string verdict)
+    public async Task The_trigger_of_a_function_determines_whether_a_caller_waits_for_it(
+        string trigger,
+        string entry,
+        string verdict
+    )
     {
-        var scan = await Desk(
+        var scan = await CreateDeskSystem(
                 false,
                 (
                     "infra/main.bicep",
                     Forms["a reference to a vault"][0].Text.Replace("name: 'front'", "name: 'front', kind: 'functionapp'")
                 )
             )
-            .File(
+            .AddFile(
                 "desk/desk.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
@@ -298,7 +310,7 @@ public sealed class CloudSystemTests
                 </Project>
                 """
             )
-            .File(
+            .AddFile(
                 "desk/Program.cs",
                 $$"""
                 public static class Functions
@@ -311,7 +323,7 @@ public sealed class CloudSystemTests
             .ScanAsync();
 
         Assert.Contains(scan.System.Projects[0].Entries, e => e.Name == entry);
-        Assert.Equal(verdict, Verdict(scan));
+        Assert.Equal(verdict, DescribeResult(scan));
     }
 
     [Theory]
@@ -321,8 +333,8 @@ public sealed class CloudSystemTests
     public async Task The_resources_of_azure_yaml_are_deployed_unless_there_are_templates(string host, string file, string points)
     {
         var system = new SmallSystem()
-            .File(file, "")
-            .File(
+            .AddFile(file, "")
+            .AddFile(
                 "azure.yaml",
                 $$"""
                 services: { desk: { project: ./desk } }
@@ -332,7 +344,7 @@ public sealed class CloudSystemTests
                   hot: { type: db.redis }
                 """
             )
-            .Program(
+            .AddProgram(
                 "desk",
                 "",
                 """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration["POSTGRES_URL"]!).OpenConnection());""",
@@ -340,27 +352,27 @@ public sealed class CloudSystemTests
                 "Npgsql@10.0.3"
             );
 
-        Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
+        Assert.Equal(points, string.Join(' ', (await system.GetSinglePointsAsync()).Select(f => f.NodeName)));
     }
 
-    private static SmallSystem Desk(bool hasStandby, params (string Path, string Text)[] files) =>
+    private static SmallSystem CreateDeskSystem(bool hasStandby, params (string Path, string Text)[] files) =>
         files.Aggregate(
             new SmallSystem()
-                .File(
+                .AddFile(
                     "azure.yaml",
                     files[0].Path.EndsWith(".bicep", StringComparison.Ordinal) ? "services: { web: { project: ./desk } }" : ""
                 )
-                .Program(
+                .AddProgram(
                     "desk",
                     "",
                     """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Loans")!).OpenConnection());""",
                     "",
                     "Npgsql@10.0.3"
                 ),
-            (system, file) => system.File(file.Path, file.Text.Replace("STANDBY", hasStandby ? "true" : "false"))
+            (system, file) => system.AddFile(file.Path, file.Text.Replace("STANDBY", hasStandby ? "true" : "false"))
         );
 
-    private static string Verdict(Assessment scan)
+    private static string DescribeResult(Assessment scan)
     {
         Assert.Empty(scan.System.Gaps);
         Assert.DoesNotContain(scan.Findings.SelectMany(f => f.Chain), e => e.Text.Contains("kN7pw2Lq", StringComparison.Ordinal));
@@ -376,10 +388,10 @@ public sealed class CloudSystemTests
     [InlineData("loans-1.c7x.eu-west-1.rds.amazonaws.com", "loans-1")]
     [InlineData("${join(\",\", aws_rds_cluster_instance.loans[*].endpoint)}", "")]
     [InlineData("${aws_rds_cluster.loans.endpoint}", "")]
-    public async Task The_address_of_one_instance_of_a_cluster_follows_no_failover(string host, string needed)
+    public async Task The_address_of_one_cluster_instance_does_not_follow_a_failover(string host, string needed)
     {
         var found = await new SmallSystem()
-            .File(
+            .AddFile(
                 "main.tf",
                 $$"""
                 resource "aws_rds_cluster" "loans" { engine = "aurora-postgresql" }
@@ -397,7 +409,7 @@ public sealed class CloudSystemTests
                 }
                 """
             )
-            .SinglePointsAsync();
+            .GetSinglePointsAsync();
         Assert.Equal(needed, string.Join(' ', found.Select(f => f.NodeName)));
     }
 }

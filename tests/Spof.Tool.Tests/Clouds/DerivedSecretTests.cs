@@ -3,7 +3,10 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Clouds;
 
-/// <summary>No value that is computed from a sensitive input reaches a report or a fragment, and the input still decides what it decides.</summary>
+/// <summary>
+/// Verifies that no value derived from a sensitive input reaches a report or fragment, and that the input still affects the
+/// evaluation.
+/// </summary>
 public sealed class DerivedSecretTests
 {
     private const string Variable = """
@@ -17,9 +20,9 @@ public sealed class DerivedSecretTests
     /// <summary>Returns the result, the detailed text and the fragment of a folder with one file.</summary>
     private static async Task<string> RenderAsync(string file, string text)
     {
-        using var folder = new TemporaryFolder().With("repo/" + file, text);
-        var (_, json, detailed) = await Shop.RunAsync("scan", folder["repo"], "-o", "json=-", "-v", "detailed");
-        await Shop.RunAsync("fragment", folder["repo"], "-o", folder["fragment"]);
+        using var folder = new TemporaryFolder().WithFile("repo/" + file, text);
+        var (_, json, detailed) = await ShopFixture.RunAsync("scan", folder["repo"], "-o", "json=-", "-v", "detailed");
+        await ShopFixture.RunAsync("fragment", folder["repo"], "-o", folder["fragment"]);
         using var fragment = new StreamReader(new GZipStream(File.OpenRead(folder["fragment"]), CompressionMode.Decompress));
         return json + detailed + await fragment.ReadToEndAsync(TestContext.Current.CancellationToken);
     }
@@ -115,7 +118,7 @@ public sealed class DerivedSecretTests
     [InlineData("'orders${connection}'", "'Host=orders${connection}.postgres.database.azure.com'", "quince")]
     public async Task A_host_in_a_secret_still_links(string name, string setting, string secret)
     {
-        using var folder = new TemporaryFolder().With(
+        using var folder = new TemporaryFolder().WithFile(
             "main.bicep",
             $$"""
             @secure()
@@ -128,7 +131,7 @@ public sealed class DerivedSecretTests
             """
         );
 
-        var (_, text, _) = await Shop.RunAsync("scan", folder.Root, "-v", "detailed");
+        var (_, text, _) = await ShopFixture.RunAsync("scan", folder.Root, "-v", "detailed");
 
         Assert.Matches("web .*requires orders", text);
         Assert.DoesNotContain("quince", text, StringComparison.OrdinalIgnoreCase);
@@ -148,7 +151,7 @@ public sealed class DerivedSecretTests
             $$"""{ name: WORD, valueFrom: { {{reference}}: { name: keys, key: word } } }, { name: PAY_URL, value: "https://pay.acme.io/$(WORD)" }, """;
         var outputs = await RenderAsync(
             "app.yaml",
-            Shop.Manifest.Replace("env: [", "env: [" + variables, StringComparison.Ordinal)
+            ShopFixture.Manifest.Replace("env: [", "env: [" + variables, StringComparison.Ordinal)
                 + $$"""
 
                 ---

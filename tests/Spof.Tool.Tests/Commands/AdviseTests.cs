@@ -2,15 +2,15 @@ namespace Spof.Tool.Tests.Commands;
 
 public sealed class AdviseTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
     private Task<(int Code, string Out, string Error)> RunAsync(params string[] args) =>
-        Shop.RunAsync([.. args, "--path", _shop.Folder]);
+        ShopFixture.RunAsync([.. args, "--path", _shop.Folder]);
 
     [Fact]
-    public async Task Each_change_says_what_it_resolves_costs_and_how_to_try_it()
+    public async Task Each_change_shows_what_it_resolves_its_cost_and_how_to_try_it()
     {
         var (code, text, _) = await RunAsync("advise");
         Assert.Equal(0, code);
@@ -31,7 +31,7 @@ public sealed class AdviseTests : IDisposable
     }
 
     [Fact]
-    public async Task With_the_change_made_nothing_stops()
+    public async Task No_entry_point_is_down_after_the_change_is_applied()
     {
         Assert.Contains("  down  web\n", (await RunAsync("fail", "orders-db")).Out, StringComparison.Ordinal);
         Assert.Contains(
@@ -42,7 +42,7 @@ public sealed class AdviseTests : IDisposable
     }
 
     [Fact]
-    public async Task An_unknown_change_names_those_that_there_are()
+    public async Task An_unknown_change_lists_the_available_changes()
     {
         var (code, _, error) = await RunAsync("fail", "orders-db", "--with-fix", "standby:orders");
         Assert.Equal(2, code);
@@ -50,7 +50,7 @@ public sealed class AdviseTests : IDisposable
     }
 
     [Fact]
-    public async Task A_budget_is_kept_by_the_prices_of_the_user()
+    public async Task The_budget_is_enforced_with_the_configured_prices()
     {
         _shop.Write("prices.yml", "unit: EUR a month\ninstance: 40\nnodes:\n  orders-db: 310\n");
         var (_, text, _) = await RunAsync("advise", "--budget", "100", "--prices", Path.Combine(_shop.Folder, "prices.yml"));
@@ -66,14 +66,14 @@ public sealed class AdviseTests : IDisposable
     [Theory]
     [InlineData("--budget", "-1")]
     [InlineData("--top", "0")]
-    public async Task A_number_out_of_range_is_a_wrong_option(string option, string value) =>
+    public async Task A_number_out_of_range_is_an_invalid_option(string option, string value) =>
         Assert.Equal(2, (await RunAsync("advise", option, value)).Code);
 
     [Theory]
     [InlineData("store: much", "'store' must be a number from 0 to 1000000000")]
     [InlineData("nodes: { orders-db: much }", "'orders-db' must be a number from 0 to 1000000000")]
     [InlineData("nodes: [orders-db]", "'nodes' must be a mapping")]
-    public async Task A_wrong_price_is_told_with_its_key_and_line(string price, string message)
+    public async Task An_invalid_price_is_reported_with_its_key_and_line(string price, string message)
     {
         _shop.Write("prices.yml", $"unit: EUR\n{price}\n");
         var (code, _, error) = await RunAsync("advise", "--prices", Path.Combine(_shop.Folder, "prices.yml"));

@@ -9,9 +9,9 @@ public sealed class CommandLineTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task Without_a_command_the_first_commands_are_shown()
+    public async Task Running_without_a_command_shows_the_getting_started_commands()
     {
-        var (code, text, _) = await Shop.RunAsync();
+        var (code, text, _) = await ShopFixture.RunAsync();
         Assert.Equal(0, code);
         Assert.Contains("spof fail orders-db", text, StringComparison.Ordinal);
     }
@@ -22,7 +22,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("skan")]
     public async Task A_mistyped_option_or_command_is_a_failure(params string[] args)
     {
-        var (code, _, error) = await Shop.RunAsync(args);
+        var (code, _, error) = await ShopFixture.RunAsync(args);
         Assert.Equal(2, code);
         Assert.StartsWith("spof: ", error, StringComparison.Ordinal);
     }
@@ -32,8 +32,8 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("'--expet' is not an option of 'spof fail'. Did you mean '--expect'?", "fail", "db", "--expet")]
     [InlineData("'skan' is not a command. Did you mean 'scan'?", "skan")]
     [InlineData("'/' is not a command. To scan it, run: spof scan /", "/")]
-    public async Task What_does_not_exist_is_called_so_with_what_may_be_meant(string message, params string[] args) =>
-        Assert.StartsWith($"spof: {message}\n", (await Shop.RunAsync(args)).Error, StringComparison.Ordinal);
+    public async Task An_unknown_name_is_reported_with_suggestions(string message, params string[] args) =>
+        Assert.StartsWith($"spof: {message}\n", (await ShopFixture.RunAsync(args)).Error, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("scan")]
@@ -56,7 +56,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("rules")]
     public async Task Help_fits_a_hundred_columns_and_has_examples_and_exit_codes(string command)
     {
-        var (code, text, _) = await Shop.RunAsync(command, "--help");
+        var (code, text, _) = await ShopFixture.RunAsync(command, "--help");
         Assert.Equal(0, code);
         Assert.All(text.Split('\n'), line => Assert.True(line.TrimEnd().Length <= 100, line));
         Assert.Contains(
@@ -68,9 +68,9 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
-    public async Task The_help_lists_every_command_once_with_the_everyday_ones_first()
+    public async Task The_help_lists_every_command_once_with_the_common_ones_first()
     {
-        var (code, text, _) = await Shop.RunAsync("--help");
+        var (code, text, _) = await ShopFixture.RunAsync("--help");
         var lines = text.Split('\n');
         var listed = lines
             .TakeWhile(line => line != "Examples:")
@@ -80,7 +80,7 @@ public sealed class CommandLineTests : IDisposable
 
         Assert.Equal(0, code);
         Assert.Equal(
-            CommandLine.Create(TextWriter.Null, TextWriter.Null).Subcommands.Select(c => c.Name).Order(),
+            CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null).Subcommands.Select(c => c.Name).Order(),
             listed.Order()
         );
         Assert.Contains("Everyday commands:\n  scan ", text, StringComparison.Ordinal);
@@ -91,15 +91,15 @@ public sealed class CommandLineTests : IDisposable
     [Fact]
     public async Task A_missing_path_is_a_failure()
     {
-        var (code, _, error) = await Shop.RunAsync("scan", Path.Combine(_folder, "gone"));
+        var (code, _, error) = await ShopFixture.RunAsync("scan", Path.Combine(_folder, "gone"));
         Assert.Equal(2, code);
         Assert.Contains("does not exist", error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task An_empty_folder_has_nothing_to_analyse()
+    public async Task An_empty_folder_has_nothing_to_analyze()
     {
-        var (code, _, error) = await Shop.RunAsync("scan", _folder);
+        var (code, _, error) = await ShopFixture.RunAsync("scan", _folder);
         Assert.Equal(3, code);
         Assert.Contains("Nothing to analyze", error, StringComparison.Ordinal);
     }
@@ -107,13 +107,13 @@ public sealed class CommandLineTests : IDisposable
     [Fact]
     public async Task A_named_configuration_file_must_exist()
     {
-        var (code, _, error) = await Shop.RunAsync("scan", _folder, "--config", Path.Combine(_folder, "none.yml"));
+        var (code, _, error) = await ShopFixture.RunAsync("scan", _folder, "--config", Path.Combine(_folder, "none.yml"));
         Assert.Equal(2, code);
         Assert.Contains("none.yml", error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_cancelled_scan_ends_with_130_and_writes_nothing()
+    public async Task A_cancelled_scan_exits_with_130_and_writes_nothing()
     {
         using var cancelled = new CancellationTokenSource();
         await cancelled.CancelAsync();
@@ -121,7 +121,7 @@ public sealed class CommandLineTests : IDisposable
         using var error = new StringWriter();
         var file = Path.Combine(_folder, "out.json");
         var code = await CommandLine.RunAsync(
-            ["scan", Repository.Sample("FragileShop"), "-o", file],
+            ["scan", Repository.GetSamplePath("FragileShop"), "-o", file],
             output,
             error,
             cancelled.Token
@@ -134,7 +134,7 @@ public sealed class CommandLineTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_fault_of_the_tool_is_one_line_and_exit_code_2_with_the_stack_trace_only_on_request(bool diagnostic)
+    public async Task An_internal_error_prints_one_line_and_exits_with_2_with_a_stack_trace_only_on_request(bool diagnostic)
     {
         using var output = new FaultyWriter();
         using var error = new StringWriter();
@@ -163,16 +163,16 @@ public sealed class CommandLineTests : IDisposable
     [Fact]
     public async Task A_rule_is_explained_from_its_page()
     {
-        var (code, text, _) = await Shop.RunAsync("explain", "spof7001");
+        var (code, text, _) = await ShopFixture.RunAsync("explain", "spof7001");
         Assert.Equal(0, code);
         Assert.StartsWith("SPOF7001: ", text, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("SPOF9876", "Run 'spof rules'")]
-    public async Task What_cannot_be_explained_is_said(string id, string message)
+    public async Task An_argument_that_cannot_be_explained_is_reported(string id, string message)
     {
-        var (code, _, error) = await Shop.RunAsync("explain", id);
+        var (code, _, error) = await ShopFixture.RunAsync("explain", id);
         Assert.Equal(2, code);
         Assert.Contains(message, error, StringComparison.Ordinal);
     }
@@ -181,7 +181,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("out.sarif")]
     [InlineData("out.json")]
     [InlineData("text=out.md")]
-    public async Task Every_file_asked_for_exists_also_when_there_is_nothing_to_report(string output)
+    public async Task Every_requested_file_is_written_even_if_there_is_nothing_to_report(string output)
     {
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "app.yaml"),
@@ -190,7 +190,7 @@ public sealed class CommandLineTests : IDisposable
         );
         var equals = output.IndexOf('=', StringComparison.Ordinal);
         var path = Path.Combine(_folder, output[(equals + 1)..]);
-        await Shop.RunAsync("scan", _folder, "-o", output[..(equals + 1)] + path);
+        await ShopFixture.RunAsync("scan", _folder, "-o", output[..(equals + 1)] + path);
         Assert.True(File.Exists(path));
         Assert.Empty(Directory.GetFiles(_folder, "*.partial"));
     }
@@ -198,7 +198,7 @@ public sealed class CommandLineTests : IDisposable
     [Fact]
     public async Task An_output_of_unknown_format_is_refused_before_the_scan()
     {
-        var (code, _, error) = await Shop.RunAsync("scan", _folder, "-o", "report.docx");
+        var (code, _, error) = await ShopFixture.RunAsync("scan", _folder, "-o", "report.docx");
         Assert.Equal(2, code);
         Assert.Contains(".docx", error, StringComparison.Ordinal);
     }
@@ -211,7 +211,7 @@ public sealed class CommandLineTests : IDisposable
     }
 
     private async Task<JsonElement> ScanAsync(params string[] args) =>
-        JsonDocument.Parse((await Shop.RunAsync([.. new[] { "scan", "--format", "json" }, .. args])).Out).RootElement;
+        JsonDocument.Parse((await ShopFixture.RunAsync([.. new[] { "scan", "--format", "json" }, .. args])).Out).RootElement;
 
     [Theory]
     [InlineData(true, false, "Acme.Api")]
@@ -243,7 +243,7 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
-    public async Task The_system_is_named_after_the_solution_and_not_after_files_beside_it()
+    public async Task The_system_is_named_after_the_solution_and_not_after_sibling_files()
     {
         await WriteAsync("Shop.slnx", """<Solution><Project Path="Api/Api.csproj" /></Solution>""");
         await WriteAsync("A.slnLaunch", "[]");
@@ -253,7 +253,7 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
-    public async Task A_folder_whose_solutions_all_lie_deeper_gives_the_system_its_own_name()
+    public async Task The_system_is_named_after_the_folder_if_all_solutions_are_in_subfolders()
     {
         await WriteAsync("one/One.slnx", """<Solution><Project Path="Api/Api.csproj" /></Solution>""");
         await WriteAsync("one/Api/Api.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");

@@ -5,14 +5,16 @@ namespace Spof.Tool.Tests.Commands;
 
 public sealed class DoctorTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> DoctorAsync(params string[] args) =>
-        Shop.RunAsync(["doctor", "--path", _shop.Folder, .. args]);
+    private Task<(int Code, string Out, string Error)> RunDoctorAsync(params string[] args) =>
+        ShopFixture.RunAsync(["doctor", "--path", _shop.Folder, .. args]);
 
-    /// <summary>Copies the resilient shop, and makes one handler rethrow under a condition that the code does not decide.</summary>
+    /// <summary>
+    /// Copies the resilient shop sample, and makes one handler rethrow under a condition that cannot be evaluated statically.
+    /// </summary>
     private static SampleCopy CopyShopWithUndecidedHandler()
     {
         const string Log = "logger.LogWarning(e, ";
@@ -24,14 +26,14 @@ public sealed class DoctorTests : IDisposable
     }
 
     [Fact]
-    public async Task What_was_understood_is_told_part_by_part()
+    public async Task Each_analyzed_area_is_reported_separately()
     {
         _shop.Write(
             "src/Billing.csproj",
             """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
         );
         _shop.Write("src/Program.cs", "WebApplication.CreateBuilder(args).Build().Run();");
-        var (code, text, _) = await DoctorAsync();
+        var (code, text, _) = await RunDoctorAsync();
         Assert.Equal(0, code);
         Assert.Equal(
             """
@@ -49,7 +51,7 @@ public sealed class DoctorTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_missing_comes_with_what_mends_it()
+    public async Task Each_missing_item_is_reported_with_its_fix()
     {
         _shop.Write(
             "src/Web.csproj",
@@ -64,7 +66,7 @@ public sealed class DoctorTests : IDisposable
             """
         );
         _shop.Write("deploy/broken.yaml", "apiVersion: v1\nkind: [");
-        var (code, text, _) = await DoctorAsync();
+        var (code, text, _) = await RunDoctorAsync();
         Assert.Equal(0, code);
         Assert.Contains(
             $"- src/Web.csproj:5: Compile Remove '@(Others->'%(Identity)')' cannot be evaluated.\n       fix  spof scan {_shop.Folder} --exact\n",
@@ -76,13 +78,13 @@ public sealed class DoctorTests : IDisposable
     }
 
     [Fact]
-    public async Task Each_format_that_deploys_and_is_not_read_comes_with_its_cure()
+    public async Task Each_unsupported_deployment_format_is_reported_with_its_fix()
     {
         _shop.Write("infra/Dockerrun.aws.json", "");
         _shop.Write("infra/db/Dockerrun.aws.json", "");
         _shop.Write("chart/Chart.yaml", "apiVersion: v2\nname: shop\n");
         _shop.Write("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
-        var (_, text, _) = await DoctorAsync();
+        var (_, text, _) = await RunDoctorAsync();
         Assert.Contains(
             "Elastic Beanstalk deploys all or part of the system. 2 files were not read.\n       - infra:1: not read by this version: Elastic Beanstalk (2 files)\n       fix  Describe its components",
             text,
@@ -93,22 +95,22 @@ public sealed class DoctorTests : IDisposable
     }
 
     [Fact]
-    public async Task What_leaves_no_answer_is_an_error_and_still_exits_with_success()
+    public async Task A_problem_that_prevents_a_result_is_shown_as_an_error_but_exits_with_success()
     {
         _shop.Write("deploy/app.yaml", "a: 1");
-        var (code, text, _) = await DoctorAsync();
+        var (code, text, _) = await RunDoctorAsync();
         Assert.Equal(0, code);
         Assert.Contains("ERROR  manifests  None was found", text, StringComparison.Ordinal);
-        Assert.Equal(2, (await Shop.RunAsync("doctor", "--path", _shop.Path("nowhere"))).Code);
+        Assert.Equal(2, (await ShopFixture.RunAsync("doctor", "--path", _shop.GetPath("nowhere"))).Code);
     }
 
     [Fact]
-    public async Task What_lowers_the_coverage_is_listed()
+    public async Task The_causes_of_lower_coverage_are_listed()
     {
         using var copy = CopyShopWithUndecidedHandler();
         var sample = copy.Folder;
-        var (_, screen, _) = await Shop.RunAsync("scan", sample);
-        var (_, text, _) = await Shop.RunAsync("doctor", "--path", sample);
+        var (_, screen, _) = await ShopFixture.RunAsync("scan", sample);
+        var (_, text, _) = await ShopFixture.RunAsync("doctor", "--path", sample);
 
         Assert.Contains("Details: spof doctor", screen, StringComparison.Ordinal);
         Assert.Contains("- orders may need shop-queue: a handler catches", text, StringComparison.Ordinal);
@@ -116,7 +118,7 @@ public sealed class DoctorTests : IDisposable
         _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");
         Assert.DoesNotContain(
             "may need",
-            (await Shop.RunAsync("doctor", "--path", sample, "--config", _shop.Path("stated.yml"))).Out,
+            (await ShopFixture.RunAsync("doctor", "--path", sample, "--config", _shop.GetPath("stated.yml"))).Out,
             StringComparison.Ordinal
         );
     }
@@ -126,17 +128,17 @@ public sealed class DoctorTests : IDisposable
     {
         _shop.Write(
             "deploy/app.yaml",
-            Shop.Manifest.Replace("postgres://orders-db/", "postgres://10.20.4.17/", StringComparison.Ordinal)
+            ShopFixture.Manifest.Replace("postgres://orders-db/", "postgres://10.20.4.17/", StringComparison.Ordinal)
         );
-        var (_, before, _) = await DoctorAsync();
+        var (_, before, _) = await RunDoctorAsync();
         Assert.Contains("- Replica count of 10.20.4.17 is unknown", before, StringComparison.Ordinal);
         Assert.Contains("fix  Set nodes[].replicas", before, StringComparison.Ordinal);
 
         _shop.Write("spof.yml", GetYaml(before));
-        Assert.Equal(2, (await DoctorAsync()).Code);
+        Assert.Equal(2, (await RunDoctorAsync()).Code);
 
         _shop.Write("spof.yml", FillIn(GetYaml(before)));
-        var (code, after, _) = await DoctorAsync();
+        var (code, after, _) = await RunDoctorAsync();
         Assert.Equal(0, code);
         Assert.DoesNotContain("WARN   values", after, StringComparison.Ordinal);
         Assert.DoesNotContain("WARN   target", after, StringComparison.Ordinal);
@@ -148,12 +150,12 @@ public sealed class DoctorTests : IDisposable
     {
         using var copy = CopyShopWithUndecidedHandler();
         string[] doctor = ["doctor", copy.Folder];
-        var yaml = GetYaml((await Shop.RunAsync(doctor)).Out);
+        var yaml = GetYaml((await ShopFixture.RunAsync(doctor)).Out);
         Assert.Contains("strength: <hard|soft|none>", yaml, StringComparison.Ordinal);
         Assert.DoesNotContain("POST", yaml, StringComparison.Ordinal);
 
         _shop.Write("stated.yml", FillIn(yaml));
-        var (code, after, _) = await Shop.RunAsync([.. doctor, "--config", _shop.Path("stated.yml")]);
+        var (code, after, _) = await ShopFixture.RunAsync([.. doctor, "--config", _shop.GetPath("stated.yml")]);
         Assert.Equal(0, code);
         Assert.DoesNotContain("may need", after, StringComparison.Ordinal);
         Assert.DoesNotContain("WARN   settings", after, StringComparison.Ordinal);
@@ -164,24 +166,24 @@ public sealed class DoctorTests : IDisposable
     {
         _shop.Write(
             "deploy/app.yaml",
-            Shop.Manifest.Replace("postgres://orders-db/", "postgres://sales/", StringComparison.Ordinal)
+            ShopFixture.Manifest.Replace("postgres://orders-db/", "postgres://sales/", StringComparison.Ordinal)
         );
-        var (_, before, _) = await DoctorAsync();
+        var (_, before, _) = await RunDoctorAsync();
         Assert.Contains("WARN   endpoints  1 unresolved", before, StringComparison.Ordinal);
         Assert.Equal(
             GetYaml(before),
-            JsonElement.Parse((await DoctorAsync("--format", "json")).Out).GetProperty("yaml").GetString()
+            JsonElement.Parse((await RunDoctorAsync("--format", "json")).Out).GetProperty("yaml").GetString()
         );
 
         _shop.Write("spof.yml", FillIn(GetYaml(before)));
-        Assert.Contains("OK     endpoints", (await DoctorAsync()).Out, StringComparison.Ordinal);
+        Assert.Contains("OK     endpoints", (await RunDoctorAsync()).Out, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("always", true)]
     [InlineData("never", false)]
     public async Task The_state_is_colored_on_request(string color, bool isColored) =>
-        Assert.Equal(isColored, (await DoctorAsync("--color", color)).Out.Contains("\e[32mOK\e[0m", StringComparison.Ordinal));
+        Assert.Equal(isColored, (await RunDoctorAsync("--color", color)).Out.Contains("\e[32mOK\e[0m", StringComparison.Ordinal));
 
     /// <summary>The YAML is the last paragraph of the output.</summary>
     private static string GetYaml(string output) => output.Split("\n\n")[^1];
@@ -195,9 +197,9 @@ public sealed class DoctorTests : IDisposable
             .Replace("<component|host:NAME>", "orders-db", StringComparison.Ordinal);
 
     [Fact]
-    public async Task Programs_get_the_same_checks()
+    public async Task The_JSON_output_has_the_same_checks()
     {
-        using var document = JsonDocument.Parse((await DoctorAsync("--format", "json")).Out);
+        using var document = JsonDocument.Parse((await RunDoctorAsync("--format", "json")).Out);
         var manifests = document
             .RootElement.GetProperty("checks")
             .EnumerateArray()

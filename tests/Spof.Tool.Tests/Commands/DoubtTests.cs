@@ -1,9 +1,9 @@
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary>Where something is left open, neither the screen nor <c>spof fail</c> says that all is well.</summary>
+/// <summary>Verifies that neither the first screen nor <c>spof fail</c> gives an all-clear when something is unknown.</summary>
 public sealed class DoubtTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
@@ -38,11 +38,11 @@ public sealed class DoubtTests : IDisposable
         );
 
     [Fact]
-    public async Task What_runs_and_nobody_is_seen_to_need_may_be_needed_by_any()
+    public async Task A_component_without_known_callers_may_be_required_by_any_service()
     {
         Deploy("");
         Assert.Contains("  web  service  unknown: callers of ledger\n", (await _shop.ScanAsync()).Out, StringComparison.Ordinal);
-        var (code, text, _) = await Shop.RunAsync("fail", "ledger", "--expect", "survive", "--path", _shop.Folder);
+        var (code, text, _) = await ShopFixture.RunAsync("fail", "ledger", "--expect", "survive", "--path", _shop.Folder);
         Assert.Equal(4, code);
         Assert.Contains("  unknown  web  the callers of ledger are unknown\n", text, StringComparison.Ordinal);
     }
@@ -53,7 +53,11 @@ public sealed class DoubtTests : IDisposable
     [InlineData("DB_HOST", "sqlprod01", "sqlprod01")]
     [InlineData("PGHOST", "sqlprod01", "sqlprod01")]
     [InlineData("DB_HOST", "orders-db", "orders-db")]
-    public async Task A_database_that_no_manifest_describes_is_named_whatever_its_name(string key, string value, string host)
+    public async Task A_database_that_no_manifest_declares_is_reported_regardless_of_its_name(
+        string key,
+        string value,
+        string host
+    )
     {
         Deploy($", env: [{{ name: {key}, value: \"{value}\" }}]");
         var (_, text, _) = await _shop.ScanAsync();

@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary><c>spof explain</c> of a finding says why it has its level.</summary>
+/// <summary>Verifies that <c>spof explain</c> gives the reason for the severity of a finding.</summary>
 public sealed partial class ExplainLevelTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
@@ -16,18 +16,18 @@ public sealed partial class ExplainLevelTests : IDisposable
         "Severity    warning: not an error, because the entry point has tier 2\n"
     )]
     [InlineData("rules: { \"SPOF70*\": { level: note } }", "Severity    note: set for SPOF70* under 'rules' in spof.yml\n")]
-    public async Task The_level_comes_with_its_reason(string settings, string line)
+    public async Task The_severity_is_shown_with_its_reason(string settings, string line)
     {
         _shop.Write("spof.yml", settings);
-        var fingerprint = Fingerprint()
-            .Match((await _shop.ScanAsync("-v", "detailed", "-o", _shop.Path("spof.json"))).Out)
+        var fingerprint = GetFingerprintRegex()
+            .Match((await _shop.ScanAsync("-v", "detailed", "-o", _shop.GetPath("spof.json"))).Out)
             .Groups[1]
             .Value;
-        var (_, text, _) = await Shop.RunAsync("explain", fingerprint, "--path", _shop.Folder);
+        var (_, text, _) = await ShopFixture.RunAsync("explain", fingerprint, "--path", _shop.Folder);
         Assert.Contains(line, text, StringComparison.Ordinal);
-        Assert.Equal(text, (await Shop.RunAsync("explain", fingerprint, "--from", _shop.Path("spof.json"))).Out);
+        Assert.Equal(text, (await ShopFixture.RunAsync("explain", fingerprint, "--from", _shop.GetPath("spof.json"))).Out);
     }
 
     [GeneratedRegex("spof explain ([0-9a-f]{8})")]
-    private static partial Regex Fingerprint();
+    private static partial Regex GetFingerprintRegex();
 }

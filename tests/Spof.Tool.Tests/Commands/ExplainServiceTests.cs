@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary><c>spof explain</c> with the name of a component.</summary>
+/// <summary>Tests <c>spof explain</c> with the name of a component.</summary>
 public sealed partial class ExplainServiceTests
 {
     private static readonly string Sample = Path.Combine(Repository.Root, "samples", "FragileShop");
@@ -10,9 +10,9 @@ public sealed partial class ExplainServiceTests
     [Fact]
     public async Task A_service_shows_its_own_finding_in_full_and_lists_those_of_its_dependencies()
     {
-        var (_, text, _) = await Shop.RunAsync("explain", "edge", Sample);
+        var (_, text, _) = await ShopFixture.RunAsync("explain", "edge", Sample);
 
-        Assert.Equal(["k8s:shop/Deployment/edge"], ComponentLine().Matches(text).Select(match => match.Groups[1].Value));
+        Assert.Equal(["k8s:shop/Deployment/edge"], GetComponentLineRegex().Matches(text).Select(match => match.Groups[1].Value));
         Assert.Contains("Other findings that affect edge\n", text, StringComparison.Ordinal);
         Assert.Contains("  error    SPOF7001  orders-db\n", text, StringComparison.Ordinal);
     }
@@ -20,12 +20,12 @@ public sealed partial class ExplainServiceTests
     [Fact]
     public async Task A_database_has_no_list_of_other_findings()
     {
-        var (_, text, _) = await Shop.RunAsync("explain", "orders-db", Sample);
+        var (_, text, _) = await ShopFixture.RunAsync("explain", "orders-db", Sample);
 
-        Assert.Matches(ComponentLine(), text);
+        Assert.Matches(GetComponentLineRegex(), text);
         Assert.DoesNotContain("Other findings", text, StringComparison.Ordinal);
     }
 
     [GeneratedRegex(@"^Component +(\S+)", RegexOptions.Multiline)]
-    private static partial Regex ComponentLine();
+    private static partial Regex GetComponentLineRegex();
 }

@@ -4,25 +4,27 @@ namespace Spof.Tool.Tests.Commands;
 
 public sealed class FaultTreeTests : IDisposable
 {
-    // The worked example of the page, so that what it shows is what the tool prints.
-    private static readonly string Example = Section(
+    // Uses the worked example from the documentation, so that the page matches the output of the tool.
+    private static readonly string Example = GetSection(
         File.ReadAllText(Path.Combine(Repository.Root, "docs", "analysis.md")).ReplaceLineEndings("\n")
     );
-    private static readonly string Model = Block(Example, "xml");
+    private static readonly string Model = GetCodeBlock(Example, "xml");
 
     private readonly string _folder = Directory.CreateTempSubdirectory("spof-test-").FullName;
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task The_worked_example_is_printed_as_the_page_shows_it()
+    public async Task The_output_for_the_worked_example_matches_the_documentation()
     {
         var (code, text, _) = await RunAsync(Model);
         Assert.Equal(0, code);
-        Assert.Equal(Block(Example, "text"), text);
+        Assert.Equal(GetCodeBlock(Example, "text"), text);
     }
 
-    /// <summary>Each gate uses the next one; a tree that keeps something of every gate for every other one does not fit.</summary>
+    /// <summary>
+    /// Each gate uses the next one. An implementation that stores data for every pair of gates would exceed the memory limit.
+    /// </summary>
     [Theory]
     [InlineData("<or><event name='e{0}'/>{1}</or>", "order 1                 10,001")]
     [InlineData("<or><event name='e{0}'/><and><event name='f{0}'/>{1}</and></or>", "order 1                      1")]
@@ -56,7 +58,7 @@ public sealed class FaultTreeTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_asked_for_is_limited_by_order_number_and_top()
+    public async Task The_output_is_limited_by_the_order_number_and_top_options()
     {
         var (code, text, _) = await RunAsync(Model, "--order", "1", "--limit", "1", "--top", "web", "--no-probability");
         Assert.Equal(0, code);
@@ -75,7 +77,7 @@ public sealed class FaultTreeTests : IDisposable
     }
 
     [Fact]
-    public async Task Json_holds_counts_sets_and_importances()
+    public async Task The_JSON_output_contains_counts_cut_sets_and_importance_measures()
     {
         var (code, text, _) = await RunAsync(Model, "--format", "json", "--limit", "2");
         Assert.Equal(0, code);
@@ -111,7 +113,7 @@ public sealed class FaultTreeTests : IDisposable
     [InlineData("--order", "0", "--order must be a number of at least 1")]
     [InlineData("--limit", "-1", "--limit must be a number of at least 0")]
     [InlineData("--top", "nothing", "there is no gate 'nothing'")]
-    public async Task An_option_that_cannot_be_is_a_failure(string option, string value, string message)
+    public async Task An_invalid_option_is_a_failure(string option, string value, string message)
     {
         var (code, _, error) = await RunAsync(Model, option, value);
         Assert.Equal(2, code);
@@ -121,13 +123,13 @@ public sealed class FaultTreeTests : IDisposable
     [Fact]
     public async Task A_missing_file_is_a_failure()
     {
-        var (code, _, error) = await Shop.RunAsync("faulttree", Path.Combine(_folder, "gone.xml"));
+        var (code, _, error) = await ShopFixture.RunAsync("faulttree", Path.Combine(_folder, "gone.xml"));
         Assert.Equal(2, code);
         Assert.Contains("gone.xml", error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Nothing_is_listed_when_nothing_is_asked_for_and_the_counts_stay()
+    public async Task Counts_are_still_shown_when_no_cut_sets_are_requested()
     {
         var (code, text, _) = await RunAsync(Model, "--limit", "0");
         Assert.Equal(0, code);
@@ -135,9 +137,9 @@ public sealed class FaultTreeTests : IDisposable
         Assert.DoesNotContain("database", text, StringComparison.Ordinal);
     }
 
-    private static string Section(string page) => page[page.IndexOf("\n## Fault trees\n", StringComparison.Ordinal)..];
+    private static string GetSection(string page) => page[page.IndexOf("\n## Fault trees\n", StringComparison.Ordinal)..];
 
-    private static string Block(string text, string language)
+    private static string GetCodeBlock(string text, string language)
     {
         var start = text.IndexOf($"```{language}\n", StringComparison.Ordinal) + language.Length + 4;
         return text[start..text.IndexOf("```", start, StringComparison.Ordinal)];
@@ -147,6 +149,6 @@ public sealed class FaultTreeTests : IDisposable
     {
         var file = Path.Combine(_folder, "model.xml");
         File.WriteAllText(file, model);
-        return Shop.RunAsync(["faulttree", file, .. args]);
+        return ShopFixture.RunAsync(["faulttree", file, .. args]);
     }
 }

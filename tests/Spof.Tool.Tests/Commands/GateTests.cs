@@ -23,7 +23,7 @@ public sealed class GateTests
         Coverage = new Coverage(3, 4, 4, 4),
     };
 
-    private static Assessment Of(FindingLevel? level, TargetRole role = TargetRole.Judged, params Gap[] gaps) =>
+    private static Assessment CreateAssessment(FindingLevel? level, TargetRole role = TargetRole.Judged, params Gap[] gaps) =>
         new()
         {
             System = new SystemModel
@@ -33,10 +33,10 @@ public sealed class GateTests
                 Targets = [Target],
                 Gaps = [.. gaps],
             },
-            Findings = level is null ? [] : [Finding(level.Value, role)],
+            Findings = level is null ? [] : [CreateFinding(level.Value, role)],
         };
 
-    private static Finding Finding(FindingLevel level, TargetRole role) =>
+    private static Finding CreateFinding(FindingLevel level, TargetRole role) =>
         new()
         {
             RuleId = "SPOF7001",
@@ -46,24 +46,27 @@ public sealed class GateTests
             NodeName = "db",
             TargetRole = role,
             Confidence = Confidence.High,
-            Verdict = Verdict.Certain,
+            Verdict = OutageCertainty.Certain,
             Fix = "Add a standby.",
             Fingerprint = "0123456789abcdef",
         };
 
     [Theory]
-    [InlineData(FindingLevel.Error, FindingLevel.Error, ExitCode.Gate)]
+    [InlineData(FindingLevel.Error, FindingLevel.Error, ExitCode.GateFailed)]
     [InlineData(FindingLevel.Warning, FindingLevel.Error, ExitCode.Passed)]
-    [InlineData(FindingLevel.Warning, FindingLevel.Warning, ExitCode.Gate)]
+    [InlineData(FindingLevel.Warning, FindingLevel.Warning, ExitCode.GateFailed)]
     [InlineData(FindingLevel.Error, FindingLevel.None, ExitCode.Passed)]
     [InlineData(null, FindingLevel.Note, ExitCode.Passed)]
-    internal void A_finding_at_or_above_the_level_trips_the_gate(FindingLevel? found, FindingLevel failOn, ExitCode expected) =>
-        Assert.Equal(expected, Gate.JudgeAssessment(Of(found), failOn, strict: false).Code);
+    internal void A_finding_at_or_above_the_severity_threshold_fails_the_gate(
+        FindingLevel? found,
+        FindingLevel failOn,
+        ExitCode expected
+    ) => Assert.Equal(expected, QualityGate.Evaluate(CreateAssessment(found), failOn, strict: false).Code);
 
     [Fact]
-    public async Task A_route_whose_backend_is_missing_has_no_availability_and_keeps_to_no_budget()
+    public async Task A_route_with_a_missing_backend_has_no_availability_and_meets_no_budget()
     {
-        using var shop = new Shop();
+        using var shop = new ShopFixture();
         shop.Write(
             "deploy/app.yaml",
             """
@@ -92,7 +95,7 @@ public sealed class GateTests
         Assert.DoesNotContain("a year", text, StringComparison.Ordinal);
         Assert.Contains(
             "  unknown  shop /  shop is unresolved\n",
-            (await Shop.RunAsync("fail", "other", "--path", shop.Folder)).Out,
+            (await ShopFixture.RunAsync("fail", "other", "--path", shop.Folder)).Out,
             StringComparison.Ordinal
         );
     }
@@ -102,9 +105,9 @@ public sealed class GateTests
     {
         var gap = InternalErrors.ToGap(new FormatException(), new("deploy/db.yaml", 1), "reading a Kubernetes object");
 
-        var result = Gate.JudgeAssessment(Of(null, TargetRole.Judged, gap), FindingLevel.Error, strict: false);
-        var ordinary = Gate.JudgeAssessment(
-            Of(null, TargetRole.Judged, gap with { IsInternalError = false }),
+        var result = QualityGate.Evaluate(CreateAssessment(null, TargetRole.Judged, gap), FindingLevel.Error, strict: false);
+        var ordinary = QualityGate.Evaluate(
+            CreateAssessment(null, TargetRole.Judged, gap with { IsInternalError = false }),
             FindingLevel.Error,
             strict: false
         );
@@ -114,33 +117,44 @@ public sealed class GateTests
     }
 
     [Fact]
-    public void A_development_target_never_trips_the_gate() =>
+    public void A_development_target_never_fails_the_gate() =>
         Assert.Equal(
             ExitCode.Passed,
-            Gate.JudgeAssessment(Of(FindingLevel.Error, TargetRole.Development), FindingLevel.Error, strict: false).Code
+            QualityGate
+                .Evaluate(CreateAssessment(FindingLevel.Error, TargetRole.Development), FindingLevel.Error, strict: false)
+                .Code
         );
 
     [Fact]
-    public void Too_little_coverage_is_incomplete_and_says_how_much()
+    public void Insufficient_coverage_is_incomplete_and_reports_the_coverage()
     {
-        var result = Gate.JudgeAssessment(Of(FindingLevel.Error) with { LeastCoverage = 90 }, FindingLevel.Error, strict: false);
+        var result = QualityGate.Evaluate(
+            CreateAssessment(FindingLevel.Error) with
+            {
+                LeastCoverage = 90,
+            },
+            FindingLevel.Error,
+            strict: false
+        );
         Assert.Equal(
             (ExitCode.Incomplete, "inconclusive: coverage 87% is below 90% (gate.coverage)"),
             (result.Code, result.Reason)
         );
         Assert.Equal(
-            ExitCode.Gate,
-            Gate.JudgeAssessment(Of(FindingLevel.Error) with { LeastCoverage = 87 }, FindingLevel.Error, strict: false).Code
+            ExitCode.GateFailed,
+            QualityGate
+                .Evaluate(CreateAssessment(FindingLevel.Error) with { LeastCoverage = 87 }, FindingLevel.Error, strict: false)
+                .Code
         );
     }
 
-    /// <summary>The finding about a missed target is a note where defaults take part.</summary>
+    /// <summary>The finding for a missed availability target is a note if the estimate uses default values.</summary>
     [Theory]
-    [InlineData(true, "SPOF7030", FindingLevel.Note, ExitCode.Gate, "1 entry point misses its SLO (gate.budget)")]
+    [InlineData(true, "SPOF7030", FindingLevel.Note, ExitCode.GateFailed, "1 entry point misses its SLO (gate.budget)")]
     [InlineData(false, "SPOF7030", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
     [InlineData(true, "SPOF7031", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
     [InlineData(true, "SPOF7030", FindingLevel.None, ExitCode.Passed, "passed (fail-on error)")]
-    internal void A_missed_availability_target_trips_the_gate_where_the_budget_counts(
+    internal void A_missed_availability_target_fails_the_gate_if_the_budget_is_enforced(
         bool budget,
         string rule,
         FindingLevel level,
@@ -148,15 +162,18 @@ public sealed class GateTests
         string reason
     )
     {
-        var assessment = Of(null) with { Findings = [Finding(level, TargetRole.Judged) with { RuleId = rule }] };
-        Assert.Equal(new GateResult(code, reason), Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false, budget));
+        var assessment = CreateAssessment(null) with
+        {
+            Findings = [CreateFinding(level, TargetRole.Judged) with { RuleId = rule }],
+        };
+        Assert.Equal(new GateResult(code, reason), QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false, budget));
     }
 
     [Fact]
     public void A_target_without_an_estimate_is_incomplete()
     {
         var target = Target with { EntryPoints = [Target.EntryPoints[0] with { Target = 99.9 }] };
-        var assessment = Of(null) with
+        var assessment = CreateAssessment(null) with
         {
             System = new SystemModel
             {
@@ -167,11 +184,11 @@ public sealed class GateTests
         };
         Assert.Equal(
             new GateResult(ExitCode.Incomplete, "the availability of 'web' could not be estimated (gate.budget)"),
-            Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false, budget: true)
+            QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false, enforceSlos: true)
         );
         EntryPointAvailability[] estimates =
         [
-            .. new[] { Mode.Read, Mode.Write }.Select(m => new EntryPointAvailability
+            .. new[] { OperationMode.Read, OperationMode.Write }.Select(m => new EntryPointAvailability
             {
                 EntryPointId = target.EntryPoints[0].Id,
                 Mode = m,
@@ -189,47 +206,51 @@ public sealed class GateTests
                 },
             ],
         };
-        Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(estimated, FindingLevel.Error, strict: false, budget: true).Code);
+        Assert.Equal(ExitCode.Passed, QualityGate.Evaluate(estimated, FindingLevel.Error, strict: false, enforceSlos: true).Code);
     }
 
     [Fact]
-    public void An_unreadable_input_is_incomplete_only_when_asked_to_be_strict()
+    public void An_unreadable_input_is_incomplete_only_in_strict_mode()
     {
-        var assessment = Of(null, TargetRole.Judged, new Gap(new SourcePosition("a.yaml", 3), "broken", GapKind.Error));
-        Assert.Equal(ExitCode.Incomplete, Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: true).Code);
-        Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false).Code);
+        var assessment = CreateAssessment(
+            null,
+            TargetRole.Judged,
+            new Gap(new SourcePosition("a.yaml", 3), "broken", GapKind.Error)
+        );
+        Assert.Equal(ExitCode.Incomplete, QualityGate.Evaluate(assessment, FindingLevel.Error, strict: true).Code);
+        Assert.Equal(ExitCode.Passed, QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false).Code);
     }
 
     [Fact]
-    public void A_kind_of_input_that_is_not_read_yet_is_not_wholly_read_and_lowers_coverage()
+    public void An_unsupported_input_kind_counts_as_not_fully_read_and_lowers_coverage()
     {
-        var assessment = Of(
+        var assessment = CreateAssessment(
             null,
             TargetRole.Judged,
             new Gap(new SourcePosition("main.tf", 1), "not read by this version: Terraform")
         );
         Assert.Equal(
             (ExitCode.Incomplete, "1 input was not fully read (--strict; use -v d for the list)"),
-            Told(Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: true))
+            Told(QualityGate.Evaluate(assessment, FindingLevel.Error, strict: true))
         );
         Assert.Equal(
             (ExitCode.Incomplete, "inconclusive: coverage 77% is below 80% (gate.coverage)"),
-            Told(Gate.JudgeAssessment(assessment with { LeastCoverage = 80 }, FindingLevel.Error, strict: false))
+            Told(QualityGate.Evaluate(assessment with { LeastCoverage = 80 }, FindingLevel.Error, strict: false))
         );
 
         static (ExitCode, string) Told(GateResult result) => (result.Code, result.Reason);
     }
 
-    /// <summary>However much of the code is known: nobody has read what runs.</summary>
+    /// <summary>The deployment was not read, so the code coverage does not matter.</summary>
     [Fact]
-    public void A_system_that_only_an_unread_format_deploys_gets_no_verdict()
+    public void A_system_deployed_only_by_an_unsupported_format_is_inconclusive()
     {
         var unread = new Gap(new SourcePosition("infra", 1), "not read by this version: Terraform")
         {
             Deploys = "Terraform",
             Files = 14,
         };
-        var code = Of(null) with
+        var code = CreateAssessment(null) with
         {
             System = new SystemModel
             {
@@ -239,10 +260,10 @@ public sealed class GateTests
                 Gaps = [unread],
             },
         };
-        Assert.Equal(ExitCode.Incomplete, Gate.JudgeAssessment(code, FindingLevel.Error, strict: false).Code);
-        Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(code, FindingLevel.None, strict: false).Code);
+        Assert.Equal(ExitCode.Incomplete, QualityGate.Evaluate(code, FindingLevel.Error, strict: false).Code);
+        Assert.Equal(ExitCode.Passed, QualityGate.Evaluate(code, FindingLevel.None, strict: false).Code);
 
-        var alone = Gate.JudgeAssessment(
+        var alone = QualityGate.Evaluate(
             code with
             {
                 System = code.System with { Gaps = [] },
@@ -254,21 +275,25 @@ public sealed class GateTests
     }
 
     [Fact]
-    public void A_note_is_no_unread_input()
+    public void A_note_does_not_count_as_unread_input()
     {
-        var assessment = Of(null, TargetRole.Judged, new Gap(new SourcePosition("override.yml", 1), "not used", GapKind.Note));
+        var assessment = CreateAssessment(
+            null,
+            TargetRole.Judged,
+            new Gap(new SourcePosition("override.yml", 1), "not used", GapKind.Note)
+        );
         Assert.Equal(
             ExitCode.Passed,
-            Gate.JudgeAssessment(assessment with { LeastCoverage = 87 }, FindingLevel.Error, strict: true).Code
+            QualityGate.Evaluate(assessment with { LeastCoverage = 87 }, FindingLevel.Error, strict: true).Code
         );
     }
 
     [Fact]
-    public void Without_any_entry_point_in_a_judged_target_nothing_was_judged_and_that_is_no_pass()
+    public void The_gate_does_not_pass_if_no_analyzed_target_has_an_entry_point()
     {
-        var one = Of(null);
+        var one = CreateAssessment(null);
         var without = Target with { Id = "k8s:blog", EntryPoints = [] };
-        var result = Gate.JudgeAssessment(
+        var result = QualityGate.Evaluate(
             one with
             {
                 System = one.System with { Targets = [without, Target with { Role = TargetRole.Development }] },
@@ -276,33 +301,35 @@ public sealed class GateTests
             FindingLevel.None,
             strict: false
         );
-        Assert.Equal(ExitCode.Nothing, result.Code);
+        Assert.Equal(ExitCode.NothingToAnalyze, result.Code);
         Assert.StartsWith("Nothing to analyze: no entry point was found", result.Reason, StringComparison.Ordinal);
         Assert.Equal(
             ExitCode.Passed,
-            Gate.JudgeAssessment(
-                one with
-                {
-                    System = one.System with { Targets = [without, Target] },
-                },
-                FindingLevel.Error,
-                strict: false
-            ).Code
+            QualityGate
+                .Evaluate(
+                    one with
+                    {
+                        System = one.System with { Targets = [without, Target] },
+                    },
+                    FindingLevel.Error,
+                    strict: false
+                )
+                .Code
         );
     }
 
     [Fact]
-    public void Nothing_to_analyse_is_said_and_is_no_pass()
+    public void A_scan_with_nothing_to_analyze_is_reported_and_does_not_pass()
     {
         var empty = new Assessment
         {
             System = new SystemModel { Name = "x", Environment = "Production" },
         };
-        var result = Gate.JudgeAssessment(empty, FindingLevel.None, strict: false);
-        Assert.Equal(ExitCode.Nothing, result.Code);
+        var result = QualityGate.Evaluate(empty, FindingLevel.None, strict: false);
+        Assert.Equal(ExitCode.NothingToAnalyze, result.Code);
         Assert.Equal("Nothing to analyze: no C# project and no manifest was found.", result.Reason);
 
-        var unread = Gate.JudgeAssessment(
+        var unread = QualityGate.Evaluate(
             empty with
             {
                 System = empty.System with
@@ -314,22 +341,33 @@ public sealed class GateTests
             strict: false
         );
         Assert.Equal(
-            (ExitCode.Nothing, "Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems (1)."),
+            (
+                ExitCode.NothingToAnalyze,
+                "Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems (1)."
+            ),
             (unread.Code, unread.Reason)
         );
     }
 
     [Fact]
-    public void A_solution_that_was_asked_for_and_cannot_be_read_is_no_pass_beside_manifests_that_can()
+    public void An_unreadable_requested_solution_does_not_pass_even_with_readable_manifests()
     {
-        var result = Gate.JudgeAssessment(Of(FindingLevel.Note), FindingLevel.None, strict: false, asked: "shop.slnx");
+        var result = QualityGate.Evaluate(
+            CreateAssessment(FindingLevel.Note),
+            FindingLevel.None,
+            strict: false,
+            requestedProject: "shop.slnx"
+        );
         Assert.Equal(
             new GateResult(
-                ExitCode.Nothing,
+                ExitCode.NothingToAnalyze,
                 "Nothing to analyze: no C# project of 'shop.slnx' could be read. Run 'spof doctor' for the reason."
             ),
             result
         );
-        Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(Of(FindingLevel.Note), FindingLevel.None, strict: false).Code);
+        Assert.Equal(
+            ExitCode.Passed,
+            QualityGate.Evaluate(CreateAssessment(FindingLevel.Note), FindingLevel.None, strict: false).Code
+        );
     }
 }

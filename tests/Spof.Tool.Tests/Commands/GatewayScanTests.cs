@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary>Gateways that run inside the system, from the manifests and the settings of a project to the verdict.</summary>
+/// <summary>Tests gateways that run inside the system, from the manifests and project settings to the result.</summary>
 public sealed class GatewayScanTests : IDisposable
 {
     private const string Ingress = """
@@ -20,12 +20,12 @@ public sealed class GatewayScanTests : IDisposable
 
     public GatewayScanTests() =>
         _folder
-            .With("k8s/tracking.yaml", Workload("tracking", "acme/tracking:1", 1, 8080))
-            .With("k8s/pg.yaml", Workload("pg", "postgres:17", 1, 5432));
+            .WithFile("k8s/tracking.yaml", CreateWorkload("tracking", "acme/tracking:1", 1, 8080))
+            .WithFile("k8s/pg.yaml", CreateWorkload("pg", "postgres:17", 1, 5432));
 
     public void Dispose() => _folder.Dispose();
 
-    private static string Workload(
+    private static string CreateWorkload(
         string name,
         string image,
         int replicas,
@@ -53,9 +53,9 @@ public sealed class GatewayScanTests : IDisposable
             )}}, targetPort: {{port}} }] }
             """;
 
-    private void Yarp(string path, string endpoints = "") =>
+    private void WriteYarpProject(string path, string endpoints = "") =>
         _folder
-            .With(
+            .WithFile(
                 "Gw/Gw.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -64,7 +64,7 @@ public sealed class GatewayScanTests : IDisposable
                 </Project>
                 """
             )
-            .With(
+            .WithFile(
                 "Gw/Program.cs",
                 $"""
                 using Npgsql;
@@ -77,7 +77,7 @@ public sealed class GatewayScanTests : IDisposable
                 app.Run();
                 """
             )
-            .With(
+            .WithFile(
                 "Gw/appsettings.json",
                 $$$"""
                 {
@@ -92,7 +92,15 @@ public sealed class GatewayScanTests : IDisposable
     /// <summary>Returns each route of the gateway with its state after the component fails.</summary>
     private async Task<string[]> GetGatewayRoutesAsync(string failed)
     {
-        var (code, json, error) = await Shop.RunAsync("fail", failed, "--path", _folder.Root, "--no-cache", "--format", "json");
+        var (code, json, error) = await ShopFixture.RunAsync(
+            "fail",
+            failed,
+            "--path",
+            _folder.Root,
+            "--no-cache",
+            "--format",
+            "json"
+        );
         Assert.True(code == 0, error);
         var services = JsonElement.Parse(json).GetProperty("targets")[0].GetProperty("services").EnumerateArray();
         var gateway = services.Single(service => service.GetProperty("name").GetString() == "gw");
@@ -108,7 +116,7 @@ public sealed class GatewayScanTests : IDisposable
 
     private async Task<string> ScanAsync()
     {
-        var (code, text, error) = await Shop.RunAsync("scan", _folder.Root, "--no-cache", "-v", "normal");
+        var (code, text, error) = await ShopFixture.RunAsync("scan", _folder.Root, "--no-cache", "-v", "normal");
         Assert.True(code == 1, text + error);
         return text;
     }
@@ -117,12 +125,16 @@ public sealed class GatewayScanTests : IDisposable
     [InlineData("/track/{**rest}", "/", "x.acme.io/track/{**rest}")]
     [InlineData("{**catch-all}", "/", "x.acme.io/{**catch-all}")]
     [InlineData("/track/{**rest}", "/track", "x.acme.io/track/{**rest}")]
-    public async Task An_Ingress_before_a_gateway_stops_with_what_the_gateway_forwards_to(string route, string path, string name)
+    public async Task An_Ingress_in_front_of_a_gateway_fails_with_the_backends_of_the_gateway(
+        string route,
+        string path,
+        string name
+    )
     {
-        Yarp(route);
+        WriteYarpProject(route);
         _folder
-            .With("k8s/gw.yaml", Workload("gw", "acme/gw:1", 2, 8080))
-            .With("k8s/ingress.yaml", Ingress.Replace("path: /,", $"path: {path},", StringComparison.Ordinal));
+            .WithFile("k8s/gw.yaml", CreateWorkload("gw", "acme/gw:1", 2, 8080))
+            .WithFile("k8s/ingress.yaml", Ingress.Replace("path: /,", $"path: {path},", StringComparison.Ordinal));
         var text = await ScanAsync();
 
         Assert.Contains("ERROR  tracking", text, StringComparison.Ordinal);
@@ -131,16 +143,23 @@ public sealed class GatewayScanTests : IDisposable
     }
 
     [Fact]
-    public async Task An_Ingress_before_nginx_leads_to_its_locations_and_to_its_own_files()
+    public async Task An_Ingress_in_front_of_nginx_reaches_its_locations_and_static_files()
     {
         const string Mount = ", volumeMounts: [{ name: c, mountPath: /etc/nginx/conf.d }]";
         _folder
-            .With("k8s/ingress.yaml", Ingress)
-            .With(
+            .WithFile("k8s/ingress.yaml", Ingress)
+            .WithFile(
                 "k8s/gw.yaml",
-                Workload("gw", "nginx:1.27", 2, 8080, container: Mount, pod: ", volumes: [{ name: c, configMap: { name: gw } }]")
+                CreateWorkload(
+                    "gw",
+                    "nginx:1.27",
+                    2,
+                    8080,
+                    container: Mount,
+                    pod: ", volumes: [{ name: c, configMap: { name: gw } }]"
+                )
             )
-            .With(
+            .WithFile(
                 "k8s/config.yaml",
                 """
                 apiVersion: v1
@@ -162,13 +181,13 @@ public sealed class GatewayScanTests : IDisposable
     }
 
     [Fact]
-    public async Task A_database_of_the_gateways_own_endpoints_stops_these_and_no_route()
+    public async Task A_database_used_by_gateway_endpoints_affects_only_those_endpoints_and_no_forwarded_route()
     {
-        Yarp(
+        WriteYarpProject(
             "/track/{**rest}",
             "app.MapGet(\"/quote\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());"
         );
-        _folder.With("k8s/gw.yaml", Workload("gw", "acme/gw:1", 2, 8080, service: "type: LoadBalancer, "));
+        _folder.WithFile("k8s/gw.yaml", CreateWorkload("gw", "acme/gw:1", 2, 8080, service: "type: LoadBalancer, "));
 
         Assert.Equal(["down /track/{**rest}", "up own endpoints"], await GetGatewayRoutesAsync("tracking"));
         Assert.Equal(["down own endpoints", "up /track/{**rest}"], await GetGatewayRoutesAsync("pg"));

@@ -2,39 +2,39 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary>A command that a report names runs as it stands.</summary>
+/// <summary>Verifies that a command suggested in a report runs unchanged.</summary>
 public sealed partial class HintTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
     [Fact]
-    public async Task The_hint_to_explain_names_what_was_scanned()
+    public async Task The_explain_hint_includes_the_scanned_path()
     {
         var (_, text, _) = await _shop.ScanAsync();
-        var hint = Explain().Match(text).Value;
+        var hint = GetExplainHintRegex().Match(text).Value;
         Assert.EndsWith(" --path " + _shop.Folder, hint, StringComparison.Ordinal);
-        Assert.Equal(0, (await Shop.RunAsync(hint.Split(' ')[1..])).Code);
+        Assert.Equal(0, (await ShopFixture.RunAsync(hint.Split(' ')[1..])).Code);
     }
 
     [Fact]
-    public async Task With_a_result_file_it_is_explained_from_there()
+    public async Task The_explain_hint_uses_the_result_file_if_there_is_one()
     {
-        var (_, text, _) = await _shop.ScanAsync("-o", _shop.Path("spof.json"));
-        var hint = Explain().Match(text).Value;
-        Assert.EndsWith(" --from " + _shop.Path("spof.json"), hint, StringComparison.Ordinal);
-        Assert.Equal(0, (await Shop.RunAsync(hint.Split(' ')[1..])).Code);
+        var (_, text, _) = await _shop.ScanAsync("-o", _shop.GetPath("spof.json"));
+        var hint = GetExplainHintRegex().Match(text).Value;
+        Assert.EndsWith(" --from " + _shop.GetPath("spof.json"), hint, StringComparison.Ordinal);
+        Assert.Equal(0, (await ShopFixture.RunAsync(hint.Split(' ')[1..])).Code);
     }
 
     [Fact]
-    public async Task Options_that_decide_the_answer_are_repeated()
+    public async Task A_hint_repeats_the_options_that_affect_the_result()
     {
         _shop.Write("other.yml", "version: 1");
-        var (_, text, _) = await _shop.ScanAsync("--config", _shop.Path("other.yml"), "--environment", "Staging");
+        var (_, text, _) = await _shop.ScanAsync("--config", _shop.GetPath("other.yml"), "--environment", "Staging");
         Assert.Contains(
-            $"--config {_shop.Path("other.yml")} --environment Staging",
-            Explain().Match(text).Value,
+            $"--config {_shop.GetPath("other.yml")} --environment Staging",
+            GetExplainHintRegex().Match(text).Value,
             StringComparison.Ordinal
         );
     }
@@ -43,13 +43,17 @@ public sealed partial class HintTests : IDisposable
     public async Task A_path_with_a_space_is_quoted()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows quotes otherwise.");
-        _shop.Write("my shop/app.yaml", Shop.Manifest);
-        var (_, text, _) = await Shop.RunAsync("scan", _shop.Path("my shop"));
-        Assert.EndsWith($" --path '{_shop.Path("my shop")}'", Explain().Match(text).Value, StringComparison.Ordinal);
+        _shop.Write("my shop/app.yaml", ShopFixture.Manifest);
+        var (_, text, _) = await ShopFixture.RunAsync("scan", _shop.GetPath("my shop"));
+        Assert.EndsWith(
+            $" --path '{_shop.GetPath("my shop")}'",
+            GetExplainHintRegex().Match(text).Value,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task The_hint_to_see_notes_scans_the_same_again()
+    public async Task The_hint_for_notes_repeats_the_same_scan()
     {
         _shop.Write("spof.yml", "rules: { SPOF7001: { level: note } }");
         var (_, text, _) = await _shop.ScanAsync();
@@ -57,5 +61,5 @@ public sealed partial class HintTests : IDisposable
     }
 
     [GeneratedRegex("spof explain [^·\\n]*[^·\\n ]")]
-    private static partial Regex Explain();
+    private static partial Regex GetExplainHintRegex();
 }

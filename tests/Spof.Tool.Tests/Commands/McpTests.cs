@@ -12,16 +12,16 @@ public sealed class McpTests : IDisposable
         OperatingSystem.IsWindows() ? "spof.exe" : "spof"
     );
 
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
     [Fact]
-    public async Task The_client_of_the_SDK_is_told_what_stops_what_a_change_did_and_how_to_fix_it()
+    public async Task An_SDK_client_can_query_outages_the_effect_of_a_change_and_fixes()
     {
-        _shop.Write("deploy/app.yaml", Shop.WithWeb(2));
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
         _shop.Write("secret.txt", "hunter2");
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         await using var client = await McpClient.CreateAsync(
             new StdioClientTransport(
                 new()
@@ -40,7 +40,7 @@ public sealed class McpTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains("nothing new", await AskAsync("spof_changes"), StringComparison.Ordinal);
-        _shop.Write("deploy/app.yaml", Shop.Manifest);
+        _shop.Write("deploy/app.yaml", ShopFixture.Manifest);
         Assert.Contains("new       web", await AskAsync("spof_changes"), StringComparison.Ordinal);
         Assert.Contains("'web' runs 1 instance.", await AskAsync("spof_explain", "id", "web"), StringComparison.Ordinal);
         Assert.StartsWith("LR\n", await AskAsync("spof_graph", "cursor", "flowchart ".Length), StringComparison.Ordinal);
@@ -51,7 +51,7 @@ public sealed class McpTests : IDisposable
         );
         Assert.StartsWith(
             "error: A value must not",
-            await AskAsync("spof_explain", "id", "@" + _shop.Path("secret.txt")),
+            await AskAsync("spof_explain", "id", "@" + _shop.GetPath("secret.txt")),
             StringComparison.Ordinal
         );
 
@@ -68,7 +68,7 @@ public sealed class McpTests : IDisposable
     [Fact]
     public async Task Each_tool_returns_the_JSON_of_its_command_as_structured_content()
     {
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
         await using var client = await McpClient.CreateAsync(
             new StdioClientTransport(
                 new()
@@ -95,7 +95,7 @@ public sealed class McpTests : IDisposable
         }
 
         var whatIf = await client.CallToolAsync(calls[0].Tool, calls[0].Input);
-        Assert.Equal((await _shop.AskAsync(calls[0].Command)).Out, ((TextContentBlock)whatIf.Content.Single()).Text);
+        Assert.Equal((await _shop.RunOnFolderAsync(calls[0].Command)).Out, ((TextContentBlock)whatIf.Content.Single()).Text);
 
         var expected = (await RunAsJsonAsync("scan")).GetProperty("findings")[0];
         var findings = (await client.CallToolAsync("spof_findings")).StructuredContent!.Value;
@@ -110,16 +110,16 @@ public sealed class McpTests : IDisposable
         // A tool must not reach another folder through the path argument of its command.
         var escape = await client.CallToolAsync(
             "spof_what_if",
-            new Dictionary<string, object?> { ["nodes"] = new[] { "web", _shop.Path("deploy") } }
+            new Dictionary<string, object?> { ["nodes"] = new[] { "web", _shop.GetPath("deploy") } }
         );
         Assert.Equal((true, null), (escape.IsError, escape.StructuredContent));
 
         async Task<JsonElement> RunAsJsonAsync(params string[] command) =>
-            JsonElement.Parse((await _shop.AskAsync([.. command, "--format", "json"])).Out);
+            JsonElement.Parse((await _shop.RunOnFolderAsync([.. command, "--format", "json"])).Out);
     }
 
     [Fact]
-    public async Task Nothing_but_the_protocol_is_on_stdout_where_a_project_is_broken_and_the_server_ends_with_its_input()
+    public async Task Stdout_has_only_protocol_messages_for_a_broken_project_and_the_server_exits_when_stdin_closes()
     {
         _shop.Write("Broken.csproj", "<Project");
         using var server = Process.Start(
@@ -142,7 +142,7 @@ public sealed class McpTests : IDisposable
             answer.GetProperty("content")[0].GetProperty("text").GetString(),
             StringComparison.Ordinal
         );
-        Assert.Equal((0, "", ""), await SpofProcess.EndAsync(server));
+        Assert.Equal((0, "", ""), await SpofProcess.WaitForExitAsync(server));
 
         async Task<JsonElement> AskAsync(string request)
         {

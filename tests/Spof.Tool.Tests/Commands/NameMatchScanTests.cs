@@ -1,15 +1,15 @@
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary>A call that does not bind, from the line of C# to the exit code.</summary>
+/// <summary>Tests a call that does not bind, from the C# source to the exit code.</summary>
 public sealed class NameMatchScanTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public NameMatchScanTests()
     {
         _shop.Write(
             "deploy/app.yaml",
-            Shop.Manifest.Replace(
+            ShopFixture.Manifest.Replace(
                 "replicas: 1\n  selector: { matchLabels: { app: web } }",
                 "replicas: 3\n  selector: { matchLabels: { app: web } }",
                 StringComparison.Ordinal
@@ -24,19 +24,19 @@ public sealed class NameMatchScanTests : IDisposable
             </Project>
             """
         );
-        Program("Acme.Modules.Add(c => c.UseNpgsql(builder.Configuration[\"DB\"]));");
+        WriteProgram("Acme.Modules.Add(c => c.UseNpgsql(builder.Configuration[\"DB\"]));");
     }
 
     public void Dispose() => _shop.Dispose();
 
-    private void Program(string statement) =>
+    private void WriteProgram(string statement) =>
         _shop.Write(
             "src/Web/Program.cs",
             $"var builder = WebApplication.CreateBuilder(args);\n{statement}\nbuilder.Build().Run();\n"
         );
 
     [Fact]
-    public async Task It_warns_and_is_no_error()
+    public async Task A_call_matched_by_name_is_a_warning_and_not_an_error()
     {
         var (code, text, _) = await _shop.ScanAsync("-v", "detailed", "--no-cache");
         Assert.Equal(0, code);
@@ -52,12 +52,12 @@ public sealed class NameMatchScanTests : IDisposable
     [Theory]
     [InlineData("Acme.Modules.Add(c => c.UseNpgsql(builder.Configuration[\"DB\"]));", 0)]
     [InlineData("Acme.Modules.Add(c => c.UseMySql(builder.Configuration[\"DB\"]));", 4)]
-    public async Task Coverage_below_the_gate_is_exit_code_4_and_a_call_told_by_its_name_does_not_lower_it(
+    public async Task Coverage_below_the_gate_exits_with_4_and_a_call_matched_by_name_does_not_lower_it(
         string statement,
         int exitCode
     )
     {
-        Program(statement);
+        WriteProgram(statement);
         _shop.Write("spof.yml", "gate: { failOn: error, coverage: 75 }");
         var (code, _, error) = await _shop.ScanAsync("--no-cache");
         Assert.True(exitCode == code, error);
@@ -74,11 +74,11 @@ public sealed class NameMatchScanTests : IDisposable
     }
 
     [Fact]
-    public async Task A_client_of_a_document_store_leads_to_the_store_that_is_deployed()
+    public async Task A_document_store_client_resolves_to_the_deployed_store()
     {
         _shop.Write(
             "deploy/app.yaml",
-            File.ReadAllText(_shop.Path("deploy/app.yaml"))
+            File.ReadAllText(_shop.GetPath("deploy/app.yaml"))
                 .Replace("postgres://orders-db/orders", "mongodb://orders-db/orders", StringComparison.Ordinal)
                 .Replace("postgres:17", "registry.example.com/store:1", StringComparison.Ordinal)
         );
@@ -91,7 +91,7 @@ public sealed class NameMatchScanTests : IDisposable
             </Project>
             """
         );
-        Program(
+        WriteProgram(
             "builder.Services.AddSingleton<MongoDB.Driver.IMongoClient>(_ => new MongoDB.Driver.MongoClient(builder.Configuration[\"DB\"]));"
         );
         var (code, text, error) = await _shop.ScanAsync("-v", "detailed", "--no-cache");
@@ -104,10 +104,10 @@ public sealed class NameMatchScanTests : IDisposable
     [Theory]
     [InlineData("src/Lib/Lib.fsproj", "F# project; not read")]
     [InlineData("src/Lib/Lib.vbproj", "Visual Basic project; not read")]
-    public async Task A_project_of_another_language_is_nothing_to_analyse(string project, string reason)
+    public async Task A_project_in_another_language_has_nothing_to_analyze(string project, string reason)
     {
         _shop.Write(project, "<Project Sdk=\"Microsoft.NET.Sdk\" />");
-        var (code, text, error) = await Shop.RunAsync("scan", _shop.Path(project), "-v", "detailed", "--no-cache");
+        var (code, text, error) = await ShopFixture.RunAsync("scan", _shop.GetPath(project), "-v", "detailed", "--no-cache");
         Assert.Equal(3, code);
         Assert.Contains(reason, text + error, StringComparison.Ordinal);
     }

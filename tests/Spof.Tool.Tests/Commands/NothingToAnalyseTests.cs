@@ -1,6 +1,6 @@
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary>Where nothing was found, no command answers as if all were well.</summary>
+/// <summary>Verifies that no command reports success when there is nothing to analyze.</summary>
 public sealed class NothingToAnalyseTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -22,34 +22,40 @@ public sealed class NothingToAnalyseTests : IDisposable
         "gate: inconclusive: no deployment file was read",
         "Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems (1)."
     )]
-    public async Task No_command_answers(string? file, string? text, int scanned, string said, string message)
+    public async Task No_command_reports_a_result_when_nothing_was_found(
+        string? file,
+        string? text,
+        int scanned,
+        string said,
+        string message
+    )
     {
         if (file is not null)
         {
-            _folder.With(file, text!);
+            _folder.WithFile(file, text!);
         }
 
-        var (code, _, error) = await Shop.RunAsync("scan", _folder.Root);
+        var (code, _, error) = await ShopFixture.RunAsync("scan", _folder.Root);
         Assert.Equal((scanned, said + "\n"), (code, error));
-        Assert.Equal((3, "", $"spof: {message}\n"), await Shop.RunAsync("advise", "--path", _folder.Root));
+        Assert.Equal((3, "", $"spof: {message}\n"), await ShopFixture.RunAsync("advise", "--path", _folder.Root));
         Assert.Equal(
             (3, "", $"spof: {message}\n"),
-            await Shop.RunAsync("fail", "web", "--expect", "survive", "--path", _folder.Root)
+            await ShopFixture.RunAsync("fail", "web", "--expect", "survive", "--path", _folder.Root)
         );
-        Assert.Equal(0, (await Shop.RunAsync("doctor", "--path", _folder.Root)).Code);
+        Assert.Equal(0, (await ShopFixture.RunAsync("doctor", "--path", _folder.Root)).Code);
     }
 
     [Fact]
-    public async Task Code_without_a_manifest_can_be_scanned_and_shows_nothing_that_runs()
+    public async Task Code_without_a_manifest_can_be_scanned_and_shows_no_workloads()
     {
-        _folder.With(
+        _folder.WithFile(
             "Web.csproj",
             """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
         );
-        Assert.Equal(0, (await Shop.RunAsync("scan", _folder.Root)).Code);
+        Assert.Equal(0, (await ShopFixture.RunAsync("scan", _folder.Root)).Code);
         Assert.Equal(
             (3, "", "spof: Nothing to analyze: no manifest describes the services and their replicas.\n"),
-            await Shop.RunAsync("advise", "--path", _folder.Root)
+            await ShopFixture.RunAsync("advise", "--path", _folder.Root)
         );
     }
 }

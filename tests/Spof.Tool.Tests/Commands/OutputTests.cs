@@ -2,14 +2,14 @@ namespace Spof.Tool.Tests.Commands;
 
 public sealed class OutputTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
     [Fact]
-    public async Task A_link_stays_a_link_and_the_file_behind_it_is_replaced()
+    public async Task Writing_to_a_symbolic_link_keeps_the_link_and_replaces_its_target()
     {
-        var (real, link) = (_shop.Path("out/real.json"), _shop.Path("link.json"));
+        var (real, link) = (_shop.GetPath("out/real.json"), _shop.GetPath("link.json"));
         _shop.Write("out/real.json", "old");
         File.CreateSymbolicLink(link, real);
         await _shop.ScanAsync("-o", link);
@@ -20,28 +20,28 @@ public sealed class OutputTests : IDisposable
             await File.ReadAllTextAsync(real, TestContext.Current.CancellationToken),
             StringComparison.Ordinal
         );
-        Assert.Equal([real], Directory.GetFiles(_shop.Path("out")));
+        Assert.Equal([real], Directory.GetFiles(_shop.GetPath("out")));
     }
 
     [Fact]
-    public async Task A_link_to_a_file_that_is_not_there_yet_makes_it()
+    public async Task Writing_to_a_dangling_symbolic_link_creates_its_target()
     {
-        File.CreateSymbolicLink(_shop.Path("link.json"), _shop.Path("new.json"));
-        await _shop.ScanAsync("-o", _shop.Path("link.json"));
-        Assert.True(File.Exists(_shop.Path("new.json")));
-        Assert.NotNull(new FileInfo(_shop.Path("link.json")).LinkTarget);
+        File.CreateSymbolicLink(_shop.GetPath("link.json"), _shop.GetPath("new.json"));
+        await _shop.ScanAsync("-o", _shop.GetPath("link.json"));
+        Assert.True(File.Exists(_shop.GetPath("new.json")));
+        Assert.NotNull(new FileInfo(_shop.GetPath("link.json")).LinkTarget);
     }
 
     [Theory]
     [InlineData("shop.opsa.xml", "")]
     [InlineData("shop.xml", "opsa=")]
-    public async Task The_system_as_a_fault_tree_can_be_solved_by_itself(string file, string format)
+    public async Task The_exported_fault_tree_can_be_solved_separately(string file, string format)
     {
         _shop.Write("spof.yml", "nodes:\n  - { match: web, availability: 99.5 }\n  - { match: orders-db, availability: 99.5 }\n");
-        await _shop.ScanAsync("-o", format + _shop.Path(file));
-        var (code, text, error) = await Shop.RunAsync("faulttree", _shop.Path(file), "--top", "web-read");
+        await _shop.ScanAsync("-o", format + _shop.GetPath(file));
+        var (code, text, error) = await ShopFixture.RunAsync("faulttree", _shop.GetPath(file), "--top", "web-read");
 
-        // Two instances of 99.5 %, each of which stops it.
+        // There are two instances with 99.5% availability, and the failure of either one takes the system down.
         Assert.Equal((0, ""), (code, error));
         Assert.Contains("order 1                      2\n", text.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains("Probability of the top event  0.009975", text, StringComparison.Ordinal);
@@ -73,7 +73,7 @@ public sealed class OutputTests : IDisposable
     }
 
     [Fact]
-    public async Task With_a_file_format_on_stdout_the_text_for_people_goes_to_stderr()
+    public async Task The_text_report_goes_to_stderr_when_a_file_format_uses_stdout()
     {
         var (_, json, error) = await _shop.ScanAsync("-o", "json=-");
         using var parsed = System.Text.Json.JsonDocument.Parse(json);
@@ -92,47 +92,54 @@ public sealed class OutputTests : IDisposable
     }
 
     [Fact]
-    public async Task An_output_without_a_place_is_a_failure_before_the_scan()
+    public async Task An_output_without_a_valid_location_is_a_failure_before_the_scan()
     {
         _shop.Write("blocked", "");
-        var (code, text, _) = await _shop.ScanAsync("-o", _shop.Path("blocked/out.json"));
+        var (code, text, _) = await _shop.ScanAsync("-o", _shop.GetPath("blocked/out.json"));
         Assert.Equal((2, ""), (code, text));
     }
 
     [Fact]
-    public async Task An_output_that_cannot_be_written_costs_no_other()
+    public async Task An_output_that_cannot_be_written_does_not_affect_the_other_outputs()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The device that is always full is one of Linux.");
-        var (code, text, error) = await _shop.ScanAsync("-o", "json=/dev/full", "-o", _shop.Path("shop.sarif"));
+        var (code, text, error) = await _shop.ScanAsync("-o", "json=/dev/full", "-o", _shop.GetPath("shop.sarif"));
 
         Assert.Equal(2, code);
         Assert.Contains("  web  service  requires orders-db\n", text, StringComparison.Ordinal);
-        Assert.True(File.Exists(_shop.Path("shop.sarif")));
+        Assert.True(File.Exists(_shop.GetPath("shop.sarif")));
         Assert.Contains("spof: No space left", error, StringComparison.Ordinal);
     }
 
-    private static TemporaryFolder TwoTargets() =>
+    private static TemporaryFolder CreateFolderWithTwoTargets() =>
         new TemporaryFolder()
-            .With("blog/compose.yml", "services: { web: { image: ghost, ports: [ '81:81' ] } }")
-            .With("shop/compose.yml", "services: { web: { image: nginx, ports: [ '80:80' ] } }");
+            .WithFile("blog/compose.yml", "services: { web: { image: ghost, ports: [ '81:81' ] } }")
+            .WithFile("shop/compose.yml", "services: { web: { image: nginx, ports: [ '80:80' ] } }");
 
     [Fact]
-    public async Task Of_several_judged_targets_each_gets_a_fault_tree_of_its_own()
+    public async Task Each_analyzed_target_gets_its_own_fault_tree()
     {
-        using var folder = TwoTargets();
-        var (code, _, error) = await Shop.RunAsync("scan", folder.Root, "-o", folder["all.opsa.xml"], "-o", folder["all.json"]);
+        using var folder = CreateFolderWithTwoTargets();
+        var (code, _, error) = await ShopFixture.RunAsync(
+            "scan",
+            folder.Root,
+            "-o",
+            folder["all.opsa.xml"],
+            "-o",
+            folder["all.json"]
+        );
 
         Assert.Equal((1, false), (code, error.Contains("spof: ", StringComparison.Ordinal)));
         var written = Directory.GetFiles(folder.Root).Select(Path.GetFileName).Order(StringComparer.Ordinal);
         Assert.Equal(["all.compose-blog.opsa.xml", "all.compose-shop.opsa.xml", "all.json"], written);
-        Assert.Equal(0, (await Shop.RunAsync("faulttree", folder["all.compose-blog.opsa.xml"], "--top", "web-read")).Code);
+        Assert.Equal(0, (await ShopFixture.RunAsync("faulttree", folder["all.compose-blog.opsa.xml"], "--top", "web-read")).Code);
     }
 
     [Fact]
     public async Task Two_fault_trees_on_stdout_are_refused_and_the_other_outputs_are_written()
     {
-        using var folder = TwoTargets();
-        var (code, _, error) = await Shop.RunAsync("scan", folder.Root, "-o", "opsa=-", "-o", folder["all.json"]);
+        using var folder = CreateFolderWithTwoTargets();
+        var (code, _, error) = await ShopFixture.RunAsync("scan", folder.Root, "-o", "opsa=-", "-o", folder["all.json"]);
 
         Assert.Equal(2, code);
         Assert.Contains("Select one with --target", error, StringComparison.Ordinal);

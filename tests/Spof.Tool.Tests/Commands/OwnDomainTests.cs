@@ -30,7 +30,7 @@ public sealed class OwnDomainTests : IDisposable
         }
         """;
 
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public OwnDomainTests()
     {
@@ -57,7 +57,7 @@ public sealed class OwnDomainTests : IDisposable
     [InlineData("infra/main.tf", AppService)]
     [InlineData("infra/main.bicep", Bicep)]
     [InlineData(".globalconfig", "is_global = true\nspof.internal_domains = contoso.com\n")]
-    public async Task A_file_that_shows_the_domain_makes_the_host_an_own_service(string path, string text)
+    public async Task A_file_that_shows_ownership_of_the_domain_makes_the_host_a_first_party_service(string path, string text)
     {
         Assert.Equal("thirdParty", await ScanKindAsync());
 
@@ -67,7 +67,7 @@ public sealed class OwnDomainTests : IDisposable
     }
 
     [Fact]
-    public async Task No_second_provider_is_advised_for_an_own_host()
+    public async Task No_second_provider_is_advised_for_a_first_party_host()
     {
         _shop.Write("spof.yml", "nodes: [{ match: billing.contoso.com, replicas: 1 }]\n");
         Assert.Contains("second provider", await ReadAdviceAsync(), StringComparison.OrdinalIgnoreCase);
@@ -82,7 +82,7 @@ public sealed class OwnDomainTests : IDisposable
     public void Dispose() => _shop.Dispose();
 
     private async Task<string> ReadAdviceAsync() =>
-        (await _shop.AskAsync("explain", "billing.contoso.com")).Out + (await _shop.AskAsync("advise")).Out;
+        (await _shop.RunOnFolderAsync("explain", "billing.contoso.com")).Out + (await _shop.RunOnFolderAsync("advise")).Out;
 
     private async Task<string?> ScanKindAsync()
     {

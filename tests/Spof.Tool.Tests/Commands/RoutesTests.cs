@@ -4,7 +4,7 @@ namespace Spof.Tool.Tests.Commands;
 
 public sealed class RoutesTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public RoutesTests()
     {
@@ -32,13 +32,16 @@ public sealed class RoutesTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> RoutesAsync(params string[] args) =>
-        Shop.RunAsync(["routes", "--path", _shop.Folder, .. args]);
+    private Task<(int Code, string Out, string Error)> RunRoutesAsync(params string[] args) =>
+        ShopFixture.RunAsync(["routes", "--path", _shop.Folder, .. args]);
 
     [Theory]
     [InlineData("Production", "soft")]
     [InlineData("Staging", "unknown")]
-    public async Task A_fallback_counts_only_where_the_environment_gives_it_another_server(string environment, string expected)
+    public async Task A_fallback_counts_only_if_the_environment_configures_a_different_server_for_it(
+        string environment,
+        string expected
+    )
     {
         _shop.Write("src/appsettings.json", """{ "Main": "Host=first", "Spare": "Host=second" }""");
         _shop.Write("src/appsettings.Staging.json", """{ "Spare": "Host=first" }""");
@@ -55,10 +58,10 @@ public sealed class RoutesTests : IDisposable
             """
         );
 
-        var (_, rows, _) = await Shop.RunAsync(
+        var (_, rows, _) = await ShopFixture.RunAsync(
             "routes",
             "--path",
-            _shop.Path("src"),
+            _shop.GetPath("src"),
             "--format",
             "csv",
             "--environment",
@@ -81,17 +84,21 @@ public sealed class RoutesTests : IDisposable
         );
         _shop.Write("src/spof.catalogue.json", "{ broken");
 
-        var (_, text, error) = await Shop.RunAsync("routes", "--path", _shop.Path("src"));
+        var (_, text, error) = await ShopFixture.RunAsync("routes", "--path", _shop.GetPath("src"));
 
         Assert.Contains("has an unresolved call: 'Ledger.BookAsync'", text, StringComparison.Ordinal);
         Assert.Matches("Invalid input: .*spof.catalogue.json:1", error);
-        Assert.Contains("call at Program.cs:2", (await Shop.RunAsync("scan", _shop.Path("src"))).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "call at Program.cs:2",
+            (await ShopFixture.RunAsync("scan", _shop.GetPath("src"))).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task A_service_lists_its_dependencies_and_an_undeployed_program_lists_its_calls()
     {
-        var (code, text, _) = await RoutesAsync();
+        var (code, text, _) = await RunRoutesAsync();
         Assert.Equal(0, code);
         Assert.Equal(
             """
@@ -114,7 +121,8 @@ public sealed class RoutesTests : IDisposable
     {
         _shop.Write(
             "deploy/app.yaml",
-            Shop.Manifest.Replace("/web:1", "/billing:1", StringComparison.Ordinal)
+            ShopFixture
+                .Manifest.Replace("/web:1", "/billing:1", StringComparison.Ordinal)
                 .Replace("name: DB", "name: ConnectionStrings__Bills", StringComparison.Ordinal)
         );
 
@@ -126,12 +134,12 @@ public sealed class RoutesTests : IDisposable
 
 
             """,
-            (await RoutesAsync("web")).Out
+            (await RunRoutesAsync("web")).Out
         );
     }
 
     [Fact]
-    public async Task A_route_whose_code_was_not_found_may_need_anything()
+    public async Task A_route_whose_code_was_not_found_may_depend_on_anything()
     {
         _shop.Write(
             "src/Program.cs",
@@ -140,16 +148,16 @@ public sealed class RoutesTests : IDisposable
 
         Assert.Contains(
             "GET /bills  may call anything (the route handler was not found)",
-            (await RoutesAsync()).Out,
+            (await RunRoutesAsync()).Out,
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public async Task A_scan_that_leaves_routes_out_for_a_measurement_says_so()
+    public async Task A_scan_that_omits_routes_for_a_measurement_reports_the_omission()
     {
-        var (_, without, _) = await Shop.RunAsync(["scan", _shop.Folder, "--format", "json", "--no-routes"]);
-        var (_, with, _) = await Shop.RunAsync(["scan", _shop.Folder, "--format", "json"]);
+        var (_, without, _) = await ShopFixture.RunAsync(["scan", _shop.Folder, "--format", "json", "--no-routes"]);
+        var (_, with, _) = await ShopFixture.RunAsync(["scan", _shop.Folder, "--format", "json"]);
 
         Assert.Contains("were skipped, as requested", without, StringComparison.Ordinal);
         Assert.DoesNotContain("GET /bills", without, StringComparison.Ordinal);
@@ -188,7 +196,7 @@ public sealed class RoutesTests : IDisposable
             """
         );
 
-        var (_, table, _) = await RoutesAsync("billing", "--format", "csv");
+        var (_, table, _) = await RunRoutesAsync("billing", "--format", "csv");
 
         Assert.Contains($"GET /bills,PostgreSql:ConnectionStrings:Bills,{expected},", table, StringComparison.Ordinal);
     }
@@ -196,7 +204,7 @@ public sealed class RoutesTests : IDisposable
     [Fact]
     public async Task A_client_that_is_matched_by_name_is_marked_as_inferred()
     {
-        Assert.DoesNotContain("inferred", (await RoutesAsync()).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("inferred", (await RunRoutesAsync()).Out, StringComparison.Ordinal);
         _shop.Write(
             "src/Billing.csproj",
             """
@@ -217,11 +225,11 @@ public sealed class RoutesTests : IDisposable
             """
         );
 
-        Assert.Matches(@"inferred +Neo4j:Graph \(matched by name", (await RoutesAsync()).Out);
+        Assert.Matches(@"inferred +Neo4j:Graph \(matched by name", (await RunRoutesAsync()).Out);
     }
 
     [Fact]
-    public async Task A_table_has_a_row_for_each_need() =>
+    public async Task The_table_has_a_row_for_each_dependency() =>
         Assert.Equal(
             """
             program,entry,dependency,answer,reason,way
@@ -230,13 +238,13 @@ public sealed class RoutesTests : IDisposable
             Billing,start-up,-,none,,src/Program.cs:1
 
             """,
-            (await RoutesAsync("billing", "--format", "csv")).Out
+            (await RunRoutesAsync("billing", "--format", "csv")).Out
         );
 
     [Fact]
-    public async Task Programs_read_the_same_rows()
+    public async Task The_JSON_output_has_the_same_rows()
     {
-        using var document = JsonDocument.Parse((await RoutesAsync("--format", "json")).Out);
+        using var document = JsonDocument.Parse((await RunRoutesAsync("--format", "json")).Out);
         Assert.Equal(
             ["hard", "none", "none"],
             document.RootElement.GetProperty("entries").EnumerateArray().Select(e => e.GetProperty("answer").GetString())
@@ -246,7 +254,7 @@ public sealed class RoutesTests : IDisposable
     [Fact]
     public async Task An_unknown_name_lists_the_services_and_programs()
     {
-        var (code, _, error) = await RoutesAsync("Shipping");
+        var (code, _, error) = await RunRoutesAsync("Shipping");
         Assert.Equal(2, code);
         Assert.Contains(
             "No service or program is named 'Shipping'. The names are web, Billing.",

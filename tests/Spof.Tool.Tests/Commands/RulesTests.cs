@@ -3,15 +3,15 @@ using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary><c>spof rules</c> and <c>spof explain RULE</c>.</summary>
+/// <summary>Tests <c>spof rules</c> and <c>spof explain RULE</c>.</summary>
 public sealed class RulesTests
 {
     [Fact]
     public async Task Every_rule_is_listed_as_text_and_as_JSON()
     {
-        var (code, text, _) = await Shop.RunAsync("rules");
+        var (code, text, _) = await ShopFixture.RunAsync("rules");
         var rules = JsonElement
-            .Parse((await Shop.RunAsync("rules", "--format", "json")).Out)
+            .Parse((await ShopFixture.RunAsync("rules", "--format", "json")).Out)
             .GetProperty("rules")
             .EnumerateArray()
             .ToDictionary(rule => rule.GetProperty("id").GetString()!);
@@ -95,16 +95,16 @@ public sealed class RulesTests
     {
         Assert.StartsWith(
             "\e[1mSPOF7001: ",
-            (await Shop.RunAsync("explain", "SPOF7001", "--color", "always")).Out,
+            (await ShopFixture.RunAsync("explain", "SPOF7001", "--color", "always")).Out,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain('\e', (await Shop.RunAsync("explain", "SPOF7001", "--color", "never")).Out);
+        Assert.DoesNotContain('\e', (await ShopFixture.RunAsync("explain", "SPOF7001", "--color", "never")).Out);
     }
 
     private static string Render(string markdown, int width)
     {
         using var text = new StringWriter { NewLine = "\n" };
-        new RulePageText(text, new Screen(width, HasColour: false)).Write(markdown);
+        new RulePageRenderer(text, new TerminalStyle(width, HasColor: false)).Write(markdown);
         return text.ToString();
     }
 }

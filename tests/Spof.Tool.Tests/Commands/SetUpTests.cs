@@ -2,31 +2,31 @@ using System.Text.Json;
 
 namespace Spof.Tool.Tests.Commands;
 
-/// <summary><c>init</c>, <c>config</c>, variables and completions.</summary>
+/// <summary>Tests <c>init</c>, <c>config</c>, environment variables and shell completions.</summary>
 public sealed class SetUpTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
     [Fact]
-    public async Task After_init_the_gate_is_green_and_goes_red_for_what_gets_worse()
+    public async Task After_init_the_gate_passes_and_then_fails_on_a_regression()
     {
-        _shop.Write("deploy/app.yaml", Shop.WithWeb(2));
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
         Assert.Equal(1, (await _shop.ScanAsync("--fail-on", "warning")).Code);
 
-        Assert.Equal(0, (await Shop.RunAsync("init", _shop.Folder)).Code);
+        Assert.Equal(0, (await ShopFixture.RunAsync("init", _shop.Folder)).Code);
 
         Assert.Equal(0, (await _shop.ScanAsync("--strict", "--fail-on", "warning")).Code);
-        _shop.Write("deploy/app.yaml", Shop.Manifest);
+        _shop.Write("deploy/app.yaml", ShopFixture.Manifest);
         Assert.Equal(1, (await _shop.ScanAsync()).Code);
     }
 
     [Fact]
-    public async Task What_init_leaves_in_comments_holds_once_it_is_said()
+    public async Task Settings_that_init_writes_as_comments_work_when_uncommented()
     {
-        await Shop.RunAsync("init", _shop.Folder);
-        var written = await File.ReadAllTextAsync(_shop.Path("spof.yml"));
+        await ShopFixture.RunAsync("init", _shop.Folder);
+        var written = await File.ReadAllTextAsync(_shop.GetPath("spof.yml"));
         _shop.Write(
             "spof.yml",
             written
@@ -34,12 +34,12 @@ public sealed class SetUpTests : IDisposable
                 .Replace("#   - { name: 'web'", "  - { name: 'till'", StringComparison.Ordinal)
         );
         Assert.Equal(0, (await _shop.ScanAsync("--strict")).Code);
-        var (_, text, _) = await _shop.AskAsync("fail", "orders-db");
+        var (_, text, _) = await _shop.RunOnFolderAsync("fail", "orders-db");
         Assert.Contains("Entry points of spof.yml that fail: till\n", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Init_keeps_what_is_there_and_writes_for_the_pipeline_that_it_finds()
+    public async Task Init_keeps_existing_files_and_generates_files_for_the_detected_pipeline()
     {
         _shop.Write("spof.yml", "system: mine\n");
         _shop.Write(".gitlab-ci.yml", "");
@@ -49,27 +49,27 @@ public sealed class SetUpTests : IDisposable
             """{ "version": 1, "isRoot": true, "tools": { "dotnet-ef": { "version": "10.0.0", "commands": ["dotnet-ef"] } } }"""
         );
 
-        await Shop.RunAsync("init", _shop.Folder, "--agents");
-        var (_, again, _) = await Shop.RunAsync("init", _shop.Folder, "--agents");
+        await ShopFixture.RunAsync("init", _shop.Folder, "--agents");
+        var (_, again, _) = await ShopFixture.RunAsync("init", _shop.Folder, "--agents");
 
         Assert.Equal(
             "system: mine\ngate:\n  baseline: .spof/baseline.json\n",
-            await File.ReadAllTextAsync(_shop.Path("spof.yml"))
+            await File.ReadAllTextAsync(_shop.GetPath("spof.yml"))
         );
         Assert.StartsWith(
             "Ours.\n\n## Single points",
-            await File.ReadAllTextAsync(_shop.Path("AGENTS.md")),
+            await File.ReadAllTextAsync(_shop.GetPath("AGENTS.md")),
             StringComparison.Ordinal
         );
         Assert.Equal(
             ["dotnet-ef", "spofanalyzers.tool"],
             JsonElement
-                .Parse(await File.ReadAllTextAsync(_shop.Path(".config/dotnet-tools.json")))
+                .Parse(await File.ReadAllTextAsync(_shop.GetPath(".config/dotnet-tools.json")))
                 .GetProperty("tools")
                 .EnumerateObject()
                 .Select(t => t.Name)
         );
-        Assert.True(File.Exists(_shop.Path(".gitlab/spof.yml")));
+        Assert.True(File.Exists(_shop.GetPath(".gitlab/spof.yml")));
         Assert.DoesNotContain("wrote", again, StringComparison.Ordinal);
         Assert.Equal(0, (await _shop.ScanAsync()).Code);
     }
@@ -79,19 +79,22 @@ public sealed class SetUpTests : IDisposable
     {
         _shop.Write("spof.yml", "rules: { \"SPOF*\": { level: note } }\n");
 
-        var (_, text, _) = await Shop.RunAsync("init", _shop.Folder);
+        var (_, text, _) = await ShopFixture.RunAsync("init", _shop.Folder);
 
         Assert.Matches(@"kept +\S*spof\.yml +It already exists\. Use --force", text);
         Assert.Matches(@"skipped +\S*baseline\.json +There are no errors or warnings", text);
         Assert.Matches(@"wrote +\S*dotnet-tools\.json", text);
         Assert.Matches(@"skipped +CI pipeline +No CI system was found\. Use --ci", text);
         Assert.Matches(@"skipped +\S*AGENTS\.md +Use --agents", text);
-        Assert.False(Path.Exists(_shop.Path(".spof")) || Path.Exists(_shop.Path("AGENTS.md")));
-        Assert.Matches(@"wrote +\S*workflows.spof\.yml", (await Shop.RunAsync("init", _shop.Folder, "--ci", "github")).Out);
+        Assert.False(Path.Exists(_shop.GetPath(".spof")) || Path.Exists(_shop.GetPath("AGENTS.md")));
+        Assert.Matches(
+            @"wrote +\S*workflows.spof\.yml",
+            (await ShopFixture.RunAsync("init", _shop.Folder, "--ci", "github")).Out
+        );
     }
 
     [Fact]
-    public async Task An_option_wins_over_a_variable_and_that_over_the_file_and_each_is_named()
+    public async Task An_option_overrides_a_variable_which_overrides_the_file_and_each_source_is_shown()
     {
         _shop.Write("spof.yml", "gate:\n  failOn: warning\n  coverage: 80\ninputs: { environment: Staging }\n");
         var variables = new Dictionary<string, string>
@@ -115,10 +118,10 @@ public sealed class SetUpTests : IDisposable
     }
 
     [Fact]
-    public async Task The_schema_is_that_of_the_repository() =>
+    public async Task The_printed_schema_matches_the_checked_in_schema() =>
         Assert.Equal(
             (await File.ReadAllTextAsync(Path.Join(Repository.Root, "schema", "spof.schema.json"))).ReplaceLineEndings("\n"),
-            (await Shop.RunAsync("config", "schema")).Out
+            (await ShopFixture.RunAsync("config", "schema")).Out
         );
 
     [Fact]
@@ -128,9 +131,9 @@ public sealed class SetUpTests : IDisposable
         const string Ask =
             """ask() { COMP_LINE=$1; COMP_POINT=${#1}; read -ra COMP_WORDS <<<"$1"; COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _spof; echo "${COMPREPLY[*]}"; }""";
         var script =
-            $"{(await Shop.RunAsync("completions", "bash")).Out}{Ask}; ask 'spof risk ac'; ask 'spof scan --fail'; ask 'spof scan --fail-on w'";
+            $"{(await ShopFixture.RunAsync("completions", "bash")).Out}{Ask}; ask 'spof risk ac'; ask 'spof scan --fail'; ask 'spof scan --fail-on w'";
 
-        var (_, text, _) = await Programs.RunAsync(
+        var (_, text, _) = await ExternalPrograms.RunAsync(
             _shop.Folder,
             ["bash", "-c", script],
             ("PATH", $"{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}")

@@ -7,7 +7,10 @@ namespace Spof.Tool.Tests.Commands;
 /// <summary>Every command that reads a repository takes its path, <c>--format json</c> and <c>--color</c> in the same way.</summary>
 public sealed class SharedOptionTests : IDisposable
 {
-    /// <summary>These read no repository, or a list of them. A new command must be added here or follow the rules.</summary>
+    /// <summary>
+    /// The commands that read no repository, or a list of repositories. A new command must be added here or support the shared
+    /// options.
+    /// </summary>
     private static readonly string[] WithoutRepository =
     [
         "rules",
@@ -20,7 +23,7 @@ public sealed class SharedOptionTests : IDisposable
         "fleet status",
     ];
 
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
@@ -33,10 +36,10 @@ public sealed class SharedOptionTests : IDisposable
     [MemberData(nameof(RepositoryCommands))]
     public async Task A_missing_path_is_reported_as_an_argument_and_as_an_option(string command)
     {
-        var missing = _shop.Path("missing");
+        var missing = _shop.GetPath("missing");
         foreach (var path in new string[][] { [missing], ["--path", missing] })
         {
-            var (code, _, error) = await Shop.RunAsync([.. BuildArguments(command), .. path]);
+            var (code, _, error) = await ShopFixture.RunAsync([.. BuildArguments(command), .. path]);
             Assert.Equal(2, code);
             Assert.Contains($"'{missing}' does not exist", error, StringComparison.Ordinal);
         }
@@ -46,10 +49,15 @@ public sealed class SharedOptionTests : IDisposable
     [MemberData(nameof(RepositoryCommands))]
     public async Task Two_paths_are_an_error(string command)
     {
-        var (code, _, error) = await Shop.RunAsync([.. BuildArguments(command), _shop.Folder, "--path", _shop.Path("deploy")]);
+        var (code, _, error) = await ShopFixture.RunAsync([
+            .. BuildArguments(command),
+            _shop.Folder,
+            "--path",
+            _shop.GetPath("deploy"),
+        ]);
         Assert.Equal(2, code);
         Assert.Contains(
-            $"The path is given twice: '{_shop.Folder}' and '{_shop.Path("deploy")}'.",
+            $"The path is given twice: '{_shop.Folder}' and '{_shop.GetPath("deploy")}'.",
             error,
             StringComparison.Ordinal
         );
@@ -60,7 +68,7 @@ public sealed class SharedOptionTests : IDisposable
     public async Task The_JSON_output_is_one_document_without_color(string command)
     {
         await PrepareAsync(command);
-        var (code, text, error) = await Shop.RunAsync([
+        var (code, text, error) = await ShopFixture.RunAsync([
             .. BuildArguments(command),
             _shop.Folder,
             "--format",
@@ -81,9 +89,9 @@ public sealed class SharedOptionTests : IDisposable
     [InlineData("doctor")]
     public async Task Both_ways_to_give_the_path_have_the_same_output(params string[] args)
     {
-        var byArgument = await Shop.RunAsync([.. args, _shop.Folder]);
+        var byArgument = await ShopFixture.RunAsync([.. args, _shop.Folder]);
         Assert.Equal(0, byArgument.Code);
-        Assert.Equal(await _shop.AskAsync(args), byArgument);
+        Assert.Equal(await _shop.RunOnFolderAsync(args), byArgument);
     }
 
     [Fact]
@@ -115,14 +123,14 @@ public sealed class SharedOptionTests : IDisposable
     public async Task A_path_alone_names_no_component() =>
         Assert.StartsWith(
             "spof: No component is named. ",
-            (await Shop.RunAsync("fail", _shop.Folder)).Error,
+            (await ShopFixture.RunAsync("fail", _shop.Folder)).Error,
             StringComparison.Ordinal
         );
 
     [Fact]
     public async Task The_path_variable_is_a_default_that_an_argument_overrides()
     {
-        var variables = new Dictionary<string, string> { ["SPOF_PATH"] = _shop.Path("missing") };
+        var variables = new Dictionary<string, string> { ["SPOF_PATH"] = _shop.GetPath("missing") };
         Assert.Equal(2, (await SpofProcess.RunAsync(["doctor"], variables)).Code);
         Assert.Equal(0, (await SpofProcess.RunAsync(["doctor", _shop.Folder], variables)).Code);
     }
@@ -130,13 +138,13 @@ public sealed class SharedOptionTests : IDisposable
     [Fact]
     public async Task The_JSON_of_fail_has_the_state_of_each_entry_point()
     {
-        _shop.Write("deploy/app.yaml", Shop.WithWeb(2));
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
         Assert.Equal("down", await GetStateAsync("orders-db"));
         Assert.Equal("up", await GetStateAsync("web=1"));
 
         async Task<string?> GetStateAsync(string component)
         {
-            var answer = JsonElement.Parse((await _shop.AskAsync("fail", component, "--format", "json")).Out);
+            var answer = JsonElement.Parse((await _shop.RunOnFolderAsync("fail", component, "--format", "json")).Out);
             return answer.GetProperty("targets")[0].GetProperty("entryPoints")[0].GetProperty("state").GetString();
         }
     }
@@ -145,8 +153,8 @@ public sealed class SharedOptionTests : IDisposable
         SpofProcess.RunAsync(args, workingDirectory: folder);
 
     private static IEnumerable<string> ListRepositoryCommands() =>
-        ListLeaves(CommandLine.Create(TextWriter.Null, TextWriter.Null))
-            .Select(command => Misspelled.FullName(command)["spof ".Length..])
+        ListLeaves(CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null))
+            .Select(command => CommandLineTypos.GetFullCommandName(command)["spof ".Length..])
             .Except(WithoutRepository);
 
     private static IEnumerable<Command> ListLeaves(Command command) =>
@@ -157,7 +165,7 @@ public sealed class SharedOptionTests : IDisposable
         {
             "fail" or "explain" => [command, "orders-db"],
             "diff" => [command, "HEAD"],
-            "fragment" => [command, "-o", _shop.Path("shop.spof.gz")],
+            "fragment" => [command, "-o", _shop.GetPath("shop.spof.gz")],
             "risk accept" => ["risk", "accept", "orders-db", "--owner", "shop", "--reason", "planned", "--until", "30d"],
             "risk renew" => ["risk", "renew", "orders-db", "--until", "60d"],
             _ => command.Split(' '),
@@ -168,13 +176,13 @@ public sealed class SharedOptionTests : IDisposable
         switch (command)
         {
             case "diff":
-                await Programs.CommitAsync(_shop.Folder);
+                await ExternalPrograms.CommitAsync(_shop.Folder);
                 break;
             case "baseline prune":
-                await _shop.AskAsync("baseline", "create");
+                await _shop.RunOnFolderAsync("baseline", "create");
                 break;
             case "risk renew" or "risk list":
-                await _shop.AskAsync(BuildArguments("risk accept"));
+                await _shop.RunOnFolderAsync(BuildArguments("risk accept"));
                 break;
             case "routes":
                 _shop.Write(

@@ -2,12 +2,12 @@ namespace Spof.Tool.Tests.Commands;
 
 public sealed class VerbosityTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
     [Fact]
-    public async Task The_first_screen_is_what_comes_without_options()
+    public async Task The_first_screen_is_the_default_output()
     {
         var (_, text, _) = await _shop.ScanAsync();
         Assert.Equal(text, (await _shop.ScanAsync("-v", "minimal")).Out);
@@ -43,7 +43,7 @@ public sealed class VerbosityTests : IDisposable
     }
 
     [Fact]
-    public async Task No_level_means_diagnostic() =>
+    public async Task The_verbosity_option_without_a_value_means_diagnostic() =>
         Assert.Contains("time: ", (await _shop.ScanAsync("-v")).Error, StringComparison.Ordinal);
 
     [Theory]

@@ -5,7 +5,7 @@ using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>README begins with what <c>spof scan</c> prints in the folder of the sample, to the letter.</summary>
+/// <summary>Verifies that the README begins with the exact output of <c>spof scan</c> for the sample.</summary>
 public sealed class FirstScreenPageTests
 {
     private const string Begin = "<!-- first screen -->\n```\n";
@@ -14,11 +14,11 @@ public sealed class FirstScreenPageTests
     [Fact]
     public async Task README_shows_the_first_screen_of_the_sample()
     {
-        var assessment = await Scanned.SampleAsync("FragileShop");
+        var assessment = await Scanned.ScanSampleAsync("FragileShop");
         using var text = new StringWriter { NewLine = "\n" };
         text.WriteLine("$ spof scan");
-        new FirstScreen(text, assessment, Screen.None, NextCommands.Default).Write();
-        text.WriteLine($"gate: {Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false).Reason}");
+        new ScanSummaryReport(text, assessment, TerminalStyle.Plain, FollowUpCommands.Default).Write();
+        text.WriteLine($"gate: {QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false).Reason}");
 
         var path = Path.Combine(Repository.Root, "README.md");
         var page = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
@@ -27,7 +27,7 @@ public sealed class FirstScreenPageTests
             page.IndexOf(End, StringComparison.Ordinal)
         );
 
-        // Who has changed an answer sets the variable once and reads the difference.
+        // After you change the output, set the variable once and review the diff.
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
         {
             await File.WriteAllTextAsync(path, page[..from] + text + page[to..], TestContext.Current.CancellationToken);

@@ -4,12 +4,12 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>What can be set and what the pages say can be set are the same.</summary>
+/// <summary>Verifies that the documented options match the supported options.</summary>
 public sealed partial class OptionPageTests
 {
     private static readonly string Page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "analyzer-package.md"));
 
-    /// <summary>Keys of <c>.editorconfig</c> and global configurations that the rules read.</summary>
+    /// <summary>The <c>.editorconfig</c> and global configuration keys that the rules read.</summary>
     private static readonly string[] Keys =
     [
         .. typeof(DefaultRulesAnalyzer)
@@ -19,7 +19,7 @@ public sealed partial class OptionPageTests
     ];
 
     [Fact]
-    public void Every_option_stands_in_the_table_of_the_page_of_the_package()
+    public void Every_option_is_listed_in_the_table_on_the_package_page()
     {
         Assert.True(Keys.Length > 10);
         Assert.All(Keys, key =>
@@ -30,11 +30,11 @@ public sealed partial class OptionPageTests
     [Fact]
     public void Every_option_that_a_page_names_is_read()
     {
-        var named = Pages
-            .All.SelectMany(page => Key().Matches(File.ReadAllText(page)).Select(m => (Page: page, Key: m.Value)))
+        var named = DocumentationPages
+            .All.SelectMany(page => GetKeyRegex().Matches(File.ReadAllText(page)).Select(m => (Page: page, Key: m.Value)))
             .ToArray();
         Assert.Contains(named, n => n.Key == "SPOF4001.min_tier");
-        Assert.All(named, n => Assert.True(Keys.Contains(n.Key), $"{Pages.Name(n.Page)} names {n.Key}"));
+        Assert.All(named, n => Assert.True(Keys.Contains(n.Key), $"{DocumentationPages.GetName(n.Page)} names {n.Key}"));
     }
 
     [Fact]
@@ -43,9 +43,9 @@ public sealed partial class OptionPageTests
         var build = string.Concat(
             Directory.GetFiles(Path.Combine(Repository.Root, "src", "SpofAnalyzers.Package", "build")).Select(File.ReadAllText)
         );
-        var named = Pages
+        var named = DocumentationPages
             .All.SelectMany(page =>
-                Property().Matches(File.ReadAllText(page)).Select(m => (Page: page, Name: m.Groups["name"].Value))
+                GetPropertyRegex().Matches(File.ReadAllText(page)).Select(m => (Page: page, Name: m.Groups["name"].Value))
             )
             .ToArray();
         Assert.Superset(
@@ -53,7 +53,10 @@ public sealed partial class OptionPageTests
             named.Select(n => n.Name).ToHashSet()
         );
         Assert.All(named, n =>
-            Assert.True(build.Contains($"$({n.Name}", StringComparison.Ordinal), $"{Pages.Name(n.Page)} names {n.Name}")
+            Assert.True(
+                build.Contains($"$({n.Name}", StringComparison.Ordinal),
+                $"{DocumentationPages.GetName(n.Page)} names {n.Name}"
+            )
         );
     }
 
@@ -61,21 +64,21 @@ public sealed partial class OptionPageTests
     [Fact]
     public void Every_mode_that_a_page_sets_is_a_preset()
     {
-        var modes = Pages
-            .All.SelectMany(page => Mode().Matches(File.ReadAllText(page)).Select(m => m.Groups["mode"].Value))
+        var modes = DocumentationPages
+            .All.SelectMany(page => GetModeRegex().Matches(File.ReadAllText(page)).Select(m => m.Groups["mode"].Value))
             .ToArray();
         Assert.NotEmpty(modes);
         var presets = File.ReadAllText(Path.Combine(Repository.Root, "src", "SpofAnalyzers", "SpofAnalyzers.csproj"));
         Assert.All(modes, m => Assert.Contains($"<_Preset Include=\"{m}\"", presets, StringComparison.Ordinal));
     }
 
-    // Not the names of files: spof.yml, spof.json, SPOF1001.md.
+    // Excludes file names such as spof.yml, spof.json and SPOF1001.md.
     [GeneratedRegex(@"(?<![\w./-])(spof|SPOF\d{4})\.(?!(yml|yaml|json|sarif|txt|md|dll|catalogue)\b)[a-z]\w*")]
-    private static partial Regex Key();
+    private static partial Regex GetKeyRegex();
 
     [GeneratedRegex(@"[<`](?<name>Spof(Include|Analysis)\w+)[>` ]")]
-    private static partial Regex Property();
+    private static partial Regex GetPropertyRegex();
 
     [GeneratedRegex(@"<SpofAnalysisMode[^>]*>(?<mode>[\w-]+)<")]
-    private static partial Regex Mode();
+    private static partial Regex GetModeRegex();
 }

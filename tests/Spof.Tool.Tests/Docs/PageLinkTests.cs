@@ -2,16 +2,18 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>Every link from page to page leads to a file, and to a heading of it where it names one.</summary>
+/// <summary>
+/// Verifies that every link between documentation pages resolves to a file, and to a heading if it has an anchor.
+/// </summary>
 public sealed partial class PageLinkTests
 {
     [Fact]
-    public void Every_link_between_the_pages_leads_somewhere()
+    public void Every_link_between_pages_resolves()
     {
-        var links = Pages
+        var links = DocumentationPages
             .All.SelectMany(page =>
-                Link()
-                    .Matches(WithoutCode(page))
+                GetLinkRegex()
+                    .Matches(RemoveCode(page))
                     .Select(m => (Page: page, Path: m.Groups["path"].Value, Anchor: m.Groups["anchor"].Value))
             )
             .ToArray();
@@ -20,10 +22,13 @@ public sealed partial class PageLinkTests
         {
             var target =
                 link.Path.Length == 0 ? link.Page : Path.GetFullPath(Path.Combine(Path.GetDirectoryName(link.Page)!, link.Path));
-            Assert.True(File.Exists(target) || Directory.Exists(target), $"{Pages.Name(link.Page)} → {link.Path}");
             Assert.True(
-                link.Anchor.Length == 0 || Anchors(target).Contains(link.Anchor),
-                $"{Pages.Name(link.Page)} → {link.Path}#{link.Anchor}, which has {string.Join(", ", Anchors(target))}"
+                File.Exists(target) || Directory.Exists(target),
+                $"{DocumentationPages.GetName(link.Page)} → {link.Path}"
+            );
+            Assert.True(
+                link.Anchor.Length == 0 || GetAnchors(target).Contains(link.Anchor),
+                $"{DocumentationPages.GetName(link.Page)} → {link.Path}#{link.Anchor}, which has {string.Join(", ", GetAnchors(target))}"
             );
         });
     }
@@ -32,23 +37,24 @@ public sealed partial class PageLinkTests
     [InlineData("## Accepting a risk", "accepting-a-risk")]
     [InlineData("### `spof.yml`", "spofyml")]
     [InlineData("## 6. In continuous integration", "6-in-continuous-integration")]
-    public void A_heading_is_linked_as_forges_do(string heading, string anchor) => Assert.Equal(anchor, AnchorOf(heading));
+    public void Heading_anchors_are_generated_as_on_Git_hosts(string heading, string anchor) =>
+        Assert.Equal(anchor, ToAnchor(heading));
 
-    private static HashSet<string> Anchors(string page) =>
-        [.. WithoutCode(page).Split('\n').Where(l => l.StartsWith('#')).Select(AnchorOf)];
+    private static HashSet<string> GetAnchors(string page) =>
+        [.. RemoveCode(page).Split('\n').Where(l => l.StartsWith('#')).Select(ToAnchor)];
 
-    /// <summary>Lower case, blanks as hyphens, no punctuation.</summary>
-    private static string AnchorOf(string heading) =>
-        Punctuation().Replace(heading.TrimStart('#').Trim().ToLowerInvariant(), "").Replace(' ', '-');
+    /// <summary>Converts a heading to lowercase, replaces spaces with hyphens and removes punctuation.</summary>
+    private static string ToAnchor(string heading) =>
+        GetPunctuationRegex().Replace(heading.TrimStart('#').Trim().ToLowerInvariant(), "").Replace(' ', '-');
 
-    private static string WithoutCode(string page) => Fenced().Replace(File.ReadAllText(page), "");
+    private static string RemoveCode(string page) => GetFencedCodeRegex().Replace(File.ReadAllText(page), "");
 
     [GeneratedRegex(@"\]\((?!https?:)(?<path>[^)#\s]*)(#(?<anchor>[^)\s]*))?\)")]
-    private static partial Regex Link();
+    private static partial Regex GetLinkRegex();
 
     [GeneratedRegex(@"^```.*?^```", RegexOptions.Multiline | RegexOptions.Singleline)]
-    private static partial Regex Fenced();
+    private static partial Regex GetFencedCodeRegex();
 
     [GeneratedRegex(@"[^\w\- ]")]
-    private static partial Regex Punctuation();
+    private static partial Regex GetPunctuationRegex();
 }

@@ -3,7 +3,10 @@ using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>Links in messages, reports and packages lead to files of the repository, through the one address in <c>Directory.Build.props</c>.</summary>
+/// <summary>
+/// Verifies that links in messages, reports and packages resolve to repository files through the single URL in
+/// <c>Directory.Build.props</c>.
+/// </summary>
 public sealed class PublicAddressTests
 {
     private static readonly string Properties = Path.Combine(Repository.Root, "Directory.Build.props");
@@ -11,24 +14,24 @@ public sealed class PublicAddressTests
     [Fact]
     public void The_page_of_every_rule_is_a_file_of_the_repository()
     {
-        Assert.Equal(XDocument.Load(Properties).Descendants("RepositoryUrl").Single().Value, RuleBook.Home);
-        var pages = RuleBook.Home + "/blob/HEAD/";
+        Assert.Equal(XDocument.Load(Properties).Descendants("RepositoryUrl").Single().Value, RuleBook.RepositoryUrl);
+        var pages = RuleBook.RepositoryUrl + "/blob/HEAD/";
         Assert.All(RuleBook.All, rule =>
         {
-            Assert.StartsWith(pages, RuleBook.HelpLink(rule.Id), StringComparison.Ordinal);
+            Assert.StartsWith(pages, RuleBook.GetHelpLink(rule.Id), StringComparison.Ordinal);
             Assert.True(
-                File.Exists(Path.Combine(Repository.Root, RuleBook.HelpLink(rule.Id)[pages.Length..])),
-                RuleBook.HelpLink(rule.Id)
+                File.Exists(Path.Combine(Repository.Root, RuleBook.GetHelpLink(rule.Id)[pages.Length..])),
+                RuleBook.GetHelpLink(rule.Id)
             );
         });
     }
 
     [Fact]
-    public void No_other_file_holds_the_address()
+    public void No_other_file_contains_the_repository_URL()
     {
-        var address = new Uri(RuleBook.Home);
+        var address = new Uri(RuleBook.RepositoryUrl);
         var files = new[] { "src", "docs", "tests", "samples", "schema", "templates", ".github", ".ci" }
-            .SelectMany(f => FilesBelow(new DirectoryInfo(Path.Combine(Repository.Root, f))))
+            .SelectMany(f => EnumerateFiles(new DirectoryInfo(Path.Combine(Repository.Root, f))))
             .Concat(Directory.GetFiles(Repository.Root))
             .ToArray();
         Assert.Contains(files, f => f.EndsWith("SPOF7001.md", StringComparison.Ordinal));
@@ -40,15 +43,15 @@ public sealed class PublicAddressTests
         );
     }
 
-    /// <summary>SPOF_WRITE_README=1 writes it.</summary>
+    /// <summary>Set SPOF_WRITE_README=1 to regenerate the page.</summary>
     [Fact]
-    public void The_page_of_the_tool_shows_the_screen_that_the_README_shows()
+    public void The_tool_page_shows_the_same_output_as_the_README()
     {
         var path = Path.Combine(Repository.Root, "src", "Spof.Tool", "README.md");
         var page = File.ReadAllText(path);
         var wanted = page.Replace(
-            Screen(page),
-            Screen(File.ReadAllText(Path.Combine(Repository.Root, "README.md"))),
+            GetScreen(page),
+            GetScreen(File.ReadAllText(Path.Combine(Repository.Root, "README.md"))),
             StringComparison.Ordinal
         );
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
@@ -59,19 +62,22 @@ public sealed class PublicAddressTests
         Assert.Equal(wanted, File.ReadAllText(path));
     }
 
-    private static string Screen(string page)
+    private static string GetScreen(string page)
     {
         const string Start = "<!-- first screen -->";
         var start = page.IndexOf(Start, StringComparison.Ordinal) + Start.Length;
         return page[start..page.IndexOf("<!-- end of first screen -->", start, StringComparison.Ordinal)];
     }
 
-    private static IEnumerable<string> FilesBelow(DirectoryInfo folder) =>
+    private static IEnumerable<string> EnumerateFiles(DirectoryInfo folder) =>
         folder
             .EnumerateFiles()
             .Where(f => f.Extension is not (".dll" or ".png" or ".binlog"))
             .Select(f => f.FullName)
             .Concat(
-                folder.EnumerateDirectories().Where(d => d.Name is not ("bin" or "obj" or "node_modules")).SelectMany(FilesBelow)
+                folder
+                    .EnumerateDirectories()
+                    .Where(d => d.Name is not ("bin" or "obj" or "node_modules"))
+                    .SelectMany(EnumerateFiles)
             );
 }

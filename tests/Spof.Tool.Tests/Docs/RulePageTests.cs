@@ -9,7 +9,7 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>Rule, page and the list of all rules stay in step.</summary>
+/// <summary>Verifies that the rules, their pages and the rule list are consistent.</summary>
 public sealed partial class RulePageTests
 {
     private static readonly string[] Headings =
@@ -60,41 +60,43 @@ public sealed partial class RulePageTests
         Assert.All(Descriptors, d =>
         {
             Assert.Equal(d.Title.ToString(System.Globalization.CultureInfo.InvariantCulture), RuleBook.Find(d.Id)?.Title);
-            Assert.Equal(RuleBook.HelpLink(d.Id), d.HelpLinkUri);
+            Assert.Equal(RuleBook.GetHelpLink(d.Id), d.HelpLinkUri);
             Assert.Equal("Reliability", d.Category);
         });
     }
 
-    /// <summary>The page says the severity that the compiler shows without any configuration, first word first.</summary>
+    /// <summary>
+    /// The severity on the page must start with the severity that the compiler reports without any configuration.
+    /// </summary>
     [Fact]
-    public void A_page_says_the_default_severity_of_its_analyzer()
+    public void A_page_states_the_default_severity_of_its_analyzer()
     {
         Assert.All(Descriptors, d =>
             Assert.StartsWith(
                 d.IsEnabledByDefault ? d.DefaultSeverity.ToString() : "None",
-                RuleTable.Cell(RuleBook.Find(d.Id)!, "Default severity"),
+                RuleTable.GetCell(RuleBook.Find(d.Id)!, "Default severity"),
                 StringComparison.Ordinal
             )
         );
     }
 
-    /// <summary>What an analyzer reports at the end of a compilation, an editor does not show while the code is typed.</summary>
+    /// <summary>An editor does not show compilation-end diagnostics while the user types.</summary>
     [Fact]
-    public void A_page_says_whether_an_editor_shows_the_rule_while_typing()
+    public void A_page_states_whether_an_editor_shows_the_rule_while_typing()
     {
         Assert.All(Analyzers, a =>
             Assert.All(a.SupportedDiagnostics, d =>
                 Assert.Equal(
-                    WaitsForTheEnd(a.GetType()) ? "only in a build" : "yes",
-                    RuleTable.Cell(RuleBook.Find(d.Id)!, "Live in the IDE")
+                    ReportsAtCompilationEnd(a.GetType()) ? "only in a build" : "yes",
+                    RuleTable.GetCell(RuleBook.Find(d.Id)!, "Live in the IDE")
                 )
             )
         );
-        Assert.True(WaitsForTheEnd(typeof(AtTheEnd)));
+        Assert.True(ReportsAtCompilationEnd(typeof(CompilationEndRegistration)));
     }
 
-    /// <summary>True when code of the analyzer or of one of its bases registers an action for the whole compilation.</summary>
-    private static bool WaitsForTheEnd(Type? analyzer)
+    /// <summary>Returns true if the analyzer or one of its base classes registers an action for the whole compilation.</summary>
+    private static bool ReportsAtCompilationEnd(Type? analyzer)
     {
         for (
             var type = analyzer;
@@ -108,7 +110,7 @@ public sealed partial class RulePageTests
                 .Where(m => m.GetMethodBody() is not null);
             if (
                 bodies.Any(m =>
-                    Calls(m)
+                    GetCalledMethods(m)
                         .Any(c =>
                             c.Name
                                 is nameof(CompilationStartAnalysisContext.RegisterCompilationEndAction)
@@ -127,8 +129,10 @@ public sealed partial class RulePageTests
     private const BindingFlags Everything =
         BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly;
 
-    /// <summary>Methods that the body may call: every token of one that its bytes hold, so that a call is never missed.</summary>
-    private static IEnumerable<MethodBase> Calls(MethodInfo method)
+    /// <summary>
+    /// Returns the methods that the body might call. Every method token in the IL bytes counts, so that no call is missed.
+    /// </summary>
+    private static IEnumerable<MethodBase> GetCalledMethods(MethodInfo method)
     {
         var code = method.GetMethodBody()!.GetILAsByteArray()!;
         for (var at = 0; at + 4 <= code.Length; at++)
@@ -153,17 +157,17 @@ public sealed partial class RulePageTests
         }
     }
 
-    private static class AtTheEnd
+    private static class CompilationEndRegistration
     {
         public static void Register(AnalysisContext context) => context.RegisterCompilationAction(_ => { });
     }
 
-    /// <summary>SPOF_WRITE_README=1 writes the tables.</summary>
+    /// <summary>Set SPOF_WRITE_README=1 to regenerate the tables.</summary>
     [Fact]
-    public void The_list_of_all_rules_follows_their_pages()
+    public void The_rule_list_matches_the_rule_pages()
     {
         var path = Path.Combine(Repository.Root, "docs", "rules", "README.md");
-        var wanted = RuleTable.Into(File.ReadAllText(path), [.. RuleBook.All]);
+        var wanted = RuleTable.InsertTables(File.ReadAllText(path), [.. RuleBook.All]);
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
         {
             File.WriteAllText(path, wanted);
@@ -175,7 +179,7 @@ public sealed partial class RulePageTests
     [Fact]
     public void Every_rule_that_a_page_or_a_message_names_exists()
     {
-        var pages = Pages.All.Select(f => (File: f, Text: File.ReadAllText(f)));
+        var pages = DocumentationPages.All.Select(f => (File: f, Text: File.ReadAllText(f)));
         var messages = Directory
             .EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.cs", SearchOption.AllDirectories)
             .Select(f =>
@@ -188,19 +192,19 @@ public sealed partial class RulePageTests
                 )
             );
         Assert.All(pages.Concat(messages), source =>
-            Assert.All(RuleId().Matches(source.Text), id =>
+            Assert.All(GetRuleIdRegex().Matches(source.Text), id =>
                 Assert.True(RuleBook.Find(id.Value) is not null, $"{Path.GetFileName(source.File)} names {id.Value}")
             )
         );
     }
 
     [Fact]
-    public void Every_command_that_a_page_shows_is_one()
+    public void Every_command_shown_on_a_page_exists()
     {
-        var root = CommandLine.Create(TextWriter.Null, TextWriter.Null);
-        var shown = Pages
+        var root = CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null);
+        var shown = DocumentationPages
             .All.SelectMany(File.ReadLines)
-            .Select(l => Command().Match(l))
+            .Select(l => GetCommandRegex().Match(l))
             .Where(m => m.Success)
             .Select(m => m.Groups["args"].Value.Split('#', '·', '|')[0])
             .ToArray();
@@ -216,17 +220,17 @@ public sealed partial class RulePageTests
             .Select(b => b[..b.IndexOf("```", StringComparison.Ordinal)])
             .ToArray();
         Assert.Equal(3, blocks.Length);
-        Assert.NotEmpty(PriceFile.Read("prices.yml", blocks[0]).Nodes);
+        Assert.NotEmpty(PriceFile.Read("prices.yml", blocks[0]).InstancePricesByComponent);
         Assert.NotEmpty(SettingsReader.Read("spof.yml", blocks[1]).Nodes);
         var risks = RisksReader.Read("risks.yml", blocks[2], new DateOnly(2026, 11, 24));
         Assert.Equal((2, 0), (risks.Entries.Length, risks.Remarks.Length));
     }
 
     [GeneratedRegex(@"SPOF\d{4}")]
-    private static partial Regex RuleId();
+    private static partial Regex GetRuleIdRegex();
 
     [GeneratedRegex(
         @"^( *- run: |\$ )?(spof|dotnet spof|(dnx|dotnet tool exec) (--yes )?SpofAnalyzers\.Tool|dotnet run --project src/Spof\.Tool --) (?<args>(scan|fail|explain|advise|doctor|graph|report|risk|baseline|init)\b.*)"
     )]
-    private static partial Regex Command();
+    private static partial Regex GetCommandRegex();
 }

@@ -3,13 +3,13 @@ using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>The tables of all rules in <c>docs/rules/README.md</c>, one for each family, made from the pages of the rules.</summary>
+/// <summary>Generates the rule tables in <c>docs/rules/README.md</c> from the rule pages, one table for each family.</summary>
 internal static class RuleTable
 {
     private const string Start = "<!-- rules: generated from the pages beside this one -->\n";
     private const string End = "<!-- end of rules -->";
 
-    /// <summary>Families by the first digit of their ids, what people ask first on top.</summary>
+    /// <summary>The rule families by the first digit of their IDs, with the most commonly needed first.</summary>
     private static readonly (char Digit, string Name)[] Families =
     [
         ('7', "The whole system"),
@@ -21,8 +21,8 @@ internal static class RuleTable
         ('5', "Health and automation"),
     ];
 
-    /// <summary>The text with the tables between its marks.</summary>
-    public static string Into(string text, IReadOnlyCollection<RulePage> pages)
+    /// <summary>Returns the text with the tables inserted between its markers.</summary>
+    public static string InsertTables(string text, IReadOnlyCollection<RulePage> pages)
     {
         var start = text.IndexOf(Start, StringComparison.Ordinal) + Start.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);
@@ -34,9 +34,9 @@ internal static class RuleTable
             tables.Append($"\n## {name}\n\n| Rule | Title | Severity | Code fix |\n|---|---|---|---|\n");
             foreach (var page in pages.Where(p => p.Id[4] == digit))
             {
-                var fix = Cell(page, "Code fix").StartsWith("yes", StringComparison.OrdinalIgnoreCase) ? "yes" : "";
+                var fix = GetCell(page, "Code fix").StartsWith("yes", StringComparison.OrdinalIgnoreCase) ? "yes" : "";
                 tables.Append(
-                    $"| [{page.Id}]({page.Id}.md) | {page.Title} | {(Cell(page, "Default severity") is { Length: > 0 } level ? level.Split(' ', ';', ',')[0].ToLowerInvariant() : "depends on impact")} | {fix} |\n"
+                    $"| [{page.Id}]({page.Id}.md) | {page.Title} | {(GetCell(page, "Default severity") is { Length: > 0 } level ? level.Split(' ', ';', ',')[0].ToLowerInvariant() : "depends on impact")} | {fix} |\n"
                 );
             }
         }
@@ -44,8 +44,10 @@ internal static class RuleTable
         return text[..start] + tables + "\n" + text[end..];
     }
 
-    /// <summary>A cell of the table at the top of a page by its first column; empty when the page has none.</summary>
-    public static string Cell(RulePage page, string name) =>
+    /// <summary>
+    /// Returns the value of the named row in the table at the top of a page, or an empty string if there is none.
+    /// </summary>
+    public static string GetCell(RulePage page, string name) =>
         page.Markdown.Split('\n')
             .Select(l => l.Split('|', StringSplitOptions.TrimEntries))
             .Where(c => c.Length > 3 && c[1] == name)

@@ -49,11 +49,11 @@ public sealed class SystemRuleExampleTests
         {
             if (path.StartsWith(Before, StringComparison.Ordinal))
             {
-                earlier.File(path[Before.Length..], text);
+                earlier.AddFile(path[Before.Length..], text);
             }
             else
             {
-                system.File(path, text);
+                system.AddFile(path, text);
             }
         }
 
@@ -61,8 +61,8 @@ public sealed class SystemRuleExampleTests
             ? SettingsReader.Read(SettingsFile, yaml)
             : SpofSettings.Default;
         var assessment = await system.ScanAsync(settings);
-        return ChangeRules.Contains(rule)
-            ? Comparison.Compare(assessment, BaselineBuilder.Build(await earlier.ScanAsync(settings)))
+        return ChangeRuleIds.Contains(rule)
+            ? BaselineComparison.Compare(assessment, BaselineBuilder.Build(await earlier.ScanAsync(settings)))
             : assessment;
     }
 }

@@ -4,9 +4,11 @@ using System.Net.Sockets;
 
 namespace Spof.Tool.Tests.Fleets;
 
-/// <summary>A server of others. It is killed when its input closes, and so also where the tests themselves are killed.</summary>
-/// <param name="log">The file for all that it says.</param>
-/// <param name="command">The program with its arguments.</param>
+/// <summary>
+/// Runs a third-party server. The server is killed when its input closes, so it also exits if the test process is killed.
+/// </summary>
+/// <param name="log">The file that receives all output.</param>
+/// <param name="command">The program and its arguments.</param>
 /// <param name="wrapper">A command that runs the command that follows it.</param>
 internal sealed class Daemon(string log, string[] command, params string[] wrapper) : IDisposable
 {
@@ -22,7 +24,7 @@ internal sealed class Daemon(string log, string[] command, params string[] wrapp
 
     public int Id => _process.Id;
 
-    public static int[] FreePorts(int count)
+    public static int[] GetFreePorts(int count)
     {
         var listeners = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
         listeners.ForEach(listener => listener.Start());
@@ -31,8 +33,8 @@ internal sealed class Daemon(string log, string[] command, params string[] wrapp
         return ports;
     }
 
-    /// <summary>Waits for it. What never comes fails with the logs below a folder.</summary>
-    public static async Task UntilAsync(Func<Task<bool>> isReached, string logs)
+    /// <summary>Waits for a condition. On timeout, fails with the logs from the specified folder.</summary>
+    public static async Task WaitUntilAsync(Func<Task<bool>> isReached, string logs)
     {
         var time = Stopwatch.StartNew();
         while (!await isReached())

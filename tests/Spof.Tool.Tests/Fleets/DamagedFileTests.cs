@@ -12,7 +12,7 @@ namespace Spof.Tool.Tests.Fleets;
 /// <summary>Stored files that are valid JSON, but that the tool cannot have written. Each case changes the member at a path; null removes it.</summary>
 public sealed class DamagedFileTests : IDisposable
 {
-    private readonly TemporaryFolder _folder = new TemporaryFolder().With(
+    private readonly TemporaryFolder _folder = new TemporaryFolder().WithFile(
         "shop/compose.yml",
         "services: { web: { image: shop/web, ports: ['80:80'], environment: { Db: 'Host=db;Database=a' } }, db: { image: postgres } }"
     );
@@ -34,7 +34,7 @@ public sealed class DamagedFileTests : IDisposable
 
     [Theory]
     [MemberData(nameof(DamageToTarget))]
-    public async Task A_damaged_fragment_is_a_repository_that_was_not_read(string path, string? value)
+    public async Task A_damaged_fragment_counts_as_an_unread_repository(string path, string? value)
     {
         var (code, text, error) = await MergeAsync("system/targets/0/" + path, value);
 
@@ -45,7 +45,7 @@ public sealed class DamagedFileTests : IDisposable
     [Fact]
     public async Task A_fragment_with_a_counter_that_would_overflow_a_sum_is_not_read()
     {
-        _folder.With("shop/Web/Web.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
+        _folder.WithFile("shop/Web/Web.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
 
         var (_, text, _) = await MergeAsync("system/projects/0/load/files", $"{int.MaxValue}");
 
@@ -57,14 +57,16 @@ public sealed class DamagedFileTests : IDisposable
     {
         const string Probe =
             """{ "kind": "liveness", "reason": "A probe checks it.", "fix": { "change": "Remove the check." } }""";
-        var (_, result, _) = await Shop.RunAsync("scan", _folder["shop"], "-o", "json=-");
+        var (_, result, _) = await ShopFixture.RunAsync("scan", _folder["shop"], "-o", "json=-");
         var document = JsonNode.Parse(result)!;
         document["targets"]![0]!["dependencies"]![0]!["weakness"] = JsonNode.Parse(Probe);
         var withProbe = document.ToJsonString();
-        _folder.With("whole.json", withProbe).With("damaged.json", Change(withProbe, "targets/0/dependencies/0/evidence", "[]"));
+        _folder
+            .WithFile("whole.json", withProbe)
+            .WithFile("damaged.json", Change(withProbe, "targets/0/dependencies/0/evidence", "[]"));
 
-        Assert.NotEqual(2, (await Shop.RunAsync("report", _folder["whole.json"])).Code);
-        Assert.Equal(2, (await Shop.RunAsync("report", _folder["damaged.json"])).Code);
+        Assert.NotEqual(2, (await ShopFixture.RunAsync("report", _folder["whole.json"])).Code);
+        Assert.Equal(2, (await ShopFixture.RunAsync("report", _folder["damaged.json"])).Code);
     }
 
     [Fact]
@@ -84,10 +86,10 @@ public sealed class DamagedFileTests : IDisposable
     [InlineData("advice/0/effect/gains/0/entryPointId", "\"missing\"")]
     public async Task A_damaged_result_is_rejected(string path, string? value)
     {
-        var (_, result, _) = await Shop.RunAsync("scan", _folder["shop"], "-o", "json=-");
-        _folder.With("spof.json", Change(result, "targets/0/" + path, value));
+        var (_, result, _) = await ShopFixture.RunAsync("scan", _folder["shop"], "-o", "json=-");
+        _folder.WithFile("spof.json", Change(result, "targets/0/" + path, value));
 
-        var (code, _, error) = await Shop.RunAsync("report", _folder["spof.json"]);
+        var (code, _, error) = await ShopFixture.RunAsync("report", _folder["spof.json"]);
 
         Assert.Equal(2, code);
         Assert.Contains("is not a result of 'spof scan'", error, StringComparison.Ordinal);
@@ -99,11 +101,11 @@ public sealed class DamagedFileTests : IDisposable
     [InlineData("entryPoints/0/id", null)]
     public async Task A_damaged_baseline_is_rejected(string path, string? value)
     {
-        await Shop.RunAsync("baseline", "create", _folder["shop"]);
+        await ShopFixture.RunAsync("baseline", "create", _folder["shop"]);
         var file = _folder["shop/.spof/baseline.json"];
-        _folder.With(file, Change(File.ReadAllText(file), path, value));
+        _folder.WithFile(file, Change(File.ReadAllText(file), path, value));
 
-        var (code, _, error) = await Shop.RunAsync("scan", _folder["shop"], "--baseline", file);
+        var (code, _, error) = await ShopFixture.RunAsync("scan", _folder["shop"], "--baseline", file);
 
         Assert.Equal(2, code);
         Assert.Contains("is not a baseline", error, StringComparison.Ordinal);
@@ -112,10 +114,10 @@ public sealed class DamagedFileTests : IDisposable
     [Fact]
     public async Task A_result_whose_lines_are_zero_is_written_as_SARIF()
     {
-        var (_, result, _) = await Shop.RunAsync("scan", _folder["shop"], "-o", "json=-");
-        _folder.With("spof.json", result.Replace("\"line\":1,", "\"line\":0,", StringComparison.Ordinal));
+        var (_, result, _) = await ShopFixture.RunAsync("scan", _folder["shop"], "-o", "json=-");
+        _folder.WithFile("spof.json", result.Replace("\"line\":1,", "\"line\":0,", StringComparison.Ordinal));
 
-        var (code, sarif, _) = await Shop.RunAsync("report", _folder["spof.json"], "-o", "sarif=-");
+        var (code, sarif, _) = await ShopFixture.RunAsync("report", _folder["spof.json"], "-o", "sarif=-");
 
         Assert.Contains("\"line\":1,", result, StringComparison.Ordinal);
         Assert.Equal(0, code);
@@ -133,14 +135,14 @@ public sealed class DamagedFileTests : IDisposable
             Settings = SpofSettings.Default,
         };
         var stored = await FragmentScan.RunAsync(request, "shop", [], null, TestContext.Current.CancellationToken);
-        var lines = Encoding.UTF8.GetString(stored.Lines.Span).Split('\n');
+        var lines = Encoding.UTF8.GetString(stored.JsonLines.Span).Split('\n');
         var file = _folder["shop" + FragmentFile.Extension];
         using (var packed = new GZipStream(File.Create(file), CompressionMode.Compress))
         {
             packed.Write(Encoding.UTF8.GetBytes($"{lines[0]}\n{Change(lines[1], path, value)}\n"));
         }
 
-        return await Shop.RunAsync("merge", file, "-o", "json=-");
+        return await ShopFixture.RunAsync("merge", file, "-o", "json=-");
     }
 
     private static string Change(string json, string path, string? value)

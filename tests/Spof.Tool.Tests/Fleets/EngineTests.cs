@@ -4,10 +4,13 @@ using Spof.Manifests.Yaml;
 
 namespace Spof.Tool.Tests.Fleets;
 
-/// <summary>The templates for many repositories fit the schemas of their engines, and their commands, run as they are written, give the result of a run without an engine.</summary>
+/// <summary>
+/// Verifies that the multi-repository templates match the schemas of their schedulers, and that their unmodified commands produce
+/// the same result as a run without a scheduler.
+/// </summary>
 public sealed class EngineTests : IAsyncLifetime
 {
-    private readonly CallingChain _chain = new("desk", "orders");
+    private readonly RepositoryChain _chain = new("desk", "orders");
 
     private TemporaryFolder Folder => _chain.Folder;
 
@@ -15,8 +18,8 @@ public sealed class EngineTests : IAsyncLifetime
     {
         Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1", "tests/fleet-on-engines runs it.");
 
-        // The tests of the package install the tool; here the SDK hands on to the one that is built.
-        await _chain.StandInAsync("dotnet", "[ \"$*\" = 'tool restore' ] || exec \"$@\"\n");
+        // The package tests cover the installation of the tool. Here, the SDK stub forwards to the built tool.
+        await _chain.CreateStubAsync("dotnet", "[ \"$*\" = 'tool restore' ] || exec \"$@\"\n");
     }
 
     public ValueTask DisposeAsync()
@@ -25,51 +28,51 @@ public sealed class EngineTests : IAsyncLifetime
         return default;
     }
 
-    private static string Template(string name) => Path.Join(Repository.Root, "templates", name);
+    private static string GetTemplatePath(string name) => Path.Join(Repository.Root, "templates", name);
 
-    private static YamlNode[] Read(string name) => [.. YamlReader.Read(name, File.ReadAllText(Template(name))).Documents];
+    private static YamlNode[] Read(string name) => [.. YamlReader.Read(name, File.ReadAllText(GetTemplatePath(name))).Documents];
 
-    private static YamlNode Step(YamlNode job, string key, string start = "") =>
+    private static YamlNode FindStep(YamlNode job, string key, string start = "") =>
         job["steps"]!.Items.Last(step => step[key]?.Text?.StartsWith(start, StringComparison.Ordinal) == true);
 
-    private static IEnumerable<string> Numbers(int first, YamlNode count) =>
+    private static IEnumerable<string> GetShardNumbers(int first, YamlNode count) =>
         Enumerable
             .Range(first, int.Parse(count.Text!, CultureInfo.InvariantCulture))
             .Select(n => n.ToString(CultureInfo.InvariantCulture));
 
     private async Task<string> RunAsync(string folder, string[] command, params (string, string)[] variables)
     {
-        var (code, output, error) = await Programs.RunAsync(folder, command, [.. _chain.Variables, .. variables]);
+        var (code, output, error) = await ExternalPrograms.RunAsync(folder, command, [.. _chain.Variables, .. variables]);
         Assert.True(code == 0, output + error);
         return output;
     }
 
-    /// <summary>A job of a pipeline, which has a checkout of its own.</summary>
-    private Task<string> JobAsync(string name, string script, params (string, string)[] variables) =>
+    /// <summary>Runs a pipeline job in its own checkout.</summary>
+    private Task<string> RunJobAsync(string name, string script, params (string, string)[] variables) =>
         RunAsync(
-            Folder.With(name + "/repos.txt", File.ReadAllText(Folder["repos.txt"])).With(name + "/org.yml", "")[name],
+            Folder.WithFile(name + "/repos.txt", File.ReadAllText(Folder["repos.txt"])).WithFile(name + "/org.yml", "")[name],
             ["bash", "-e", "-c", script],
             variables
         );
 
-    /// <summary>Hands on an artifact: what one folder holds, over what the other does.</summary>
+    /// <summary>Simulates an artifact download by copying the contents of one folder over another.</summary>
     private Task<string> UnpackAsync(string from, string to) =>
         RunAsync(Folder.Root, ["cp", "-R", from + "/.", Directory.CreateDirectory(Folder[to]).FullName]);
 
-    private async Task AssertUndisturbedAsync(string[] shards, string reports)
+    private async Task AssertMatchesReferenceAsync(string[] shards, string reports)
     {
         var result = await File.ReadAllTextAsync(Path.Join(Folder[reports], "org.json"), TestContext.Current.CancellationToken);
         Assert.True(File.Exists(Path.Join(Folder[reports], "org.html")));
-        Assert.Equal(_chain.Names, CallingChain.Told("scanned", string.Concat(shards)));
-        Assert.Equal(await _chain.UndisturbedAsync(), result);
+        Assert.Equal(_chain.Names, RepositoryChain.GetRepositoriesWithOutcome("scanned", string.Concat(shards)));
+        Assert.Equal(await _chain.GetReferenceResultAsync(), result);
     }
 
     [Fact]
     public async Task GNU_parallel_runs_the_shards_and_then_the_merge()
     {
-        Programs.Require("parallel");
-        await AssertUndisturbedAsync(
-            [await RunAsync(Folder.Root, ["bash", Template("parallel/fleet.sh"), "2"], ("PARALLEL_HOME", Folder.Root))],
+        ExternalPrograms.Require("parallel");
+        await AssertMatchesReferenceAsync(
+            [await RunAsync(Folder.Root, ["bash", GetTemplatePath("parallel/fleet.sh"), "2"], ("PARALLEL_HOME", Folder.Root))],
             ""
         );
     }
@@ -84,12 +87,12 @@ public sealed class EngineTests : IAsyncLifetime
         );
 
         var shards = await Task.WhenAll(
-            Numbers(0, jobs[0]["spec"]!["completions"]!)
+            GetShardNumbers(0, jobs[0]["spec"]!["completions"]!)
                 .Select(index => RunAsync(Folder.Root, commands[0], ("JOB_COMPLETION_INDEX", index)))
         );
         await RunAsync(Folder.Root, commands[1]);
 
-        await AssertUndisturbedAsync(shards, "");
+        await AssertMatchesReferenceAsync(shards, "");
         Assert.Contains($" --shards {shards.Length} ", commands[0][^1], StringComparison.Ordinal);
         Assert.All(containers, container =>
             Assert.Equal(container["workingDir"]!.Text, container["volumeMounts"]!.Items.Single()["mountPath"]!.Text)
@@ -97,7 +100,7 @@ public sealed class EngineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_matrix_of_GitHub_hands_its_artifacts_to_the_merge()
+    public async Task The_GitHub_matrix_passes_its_artifacts_to_the_merge()
     {
         var jobs = Read("github/fleet.yml").Single()["jobs"]!;
         var (scan, merge) = (jobs["scan"]!, jobs["merge"]!);
@@ -108,16 +111,16 @@ public sealed class EngineTests : IAsyncLifetime
 
         var shards = await Task.WhenAll(
             matrix.Select(shard =>
-                JobAsync(
+                RunJobAsync(
                     shard,
-                    Step(scan, "run")["run"]!.Text!,
-                    [.. Step(scan, "run")["env"]!.Entries.Select(v => (v.Key, Filled(v.Value, shard)))]
+                    FindStep(scan, "run")["run"]!.Text!,
+                    [.. FindStep(scan, "run")["env"]!.Entries.Select(v => (v.Key, Filled(v.Value, shard)))]
                 )
             )
         );
         var (upload, download) = (
-            Step(scan, "uses", "actions/upload")["with"]!,
-            Step(merge, "uses", "actions/download")["with"]!
+            FindStep(scan, "uses", "actions/upload")["with"]!,
+            FindStep(merge, "uses", "actions/download")["with"]!
         );
         foreach (
             var shard in matrix.Where(shard =>
@@ -131,12 +134,12 @@ public sealed class EngineTests : IAsyncLifetime
             await UnpackAsync($"{shard}/{upload["path"]!.Text}", $"merge/{download["path"]!.Text}");
         }
 
-        await JobAsync("merge", Step(merge, "run")["run"]!.Text!);
-        await AssertUndisturbedAsync(shards, $"merge/{Step(merge, "uses", "actions/upload")["with"]!["path"]!.Text}");
+        await RunJobAsync("merge", FindStep(merge, "run")["run"]!.Text!);
+        await AssertMatchesReferenceAsync(shards, $"merge/{FindStep(merge, "uses", "actions/upload")["with"]!["path"]!.Text}");
     }
 
     [Fact]
-    public async Task The_parallel_job_of_GitLab_hands_its_artifacts_to_the_merge()
+    public async Task The_GitLab_parallel_job_passes_its_artifacts_to_the_merge()
     {
         var jobs = Read("gitlab/fleet.yml").Single();
         var (scan, merge) = (jobs["spof-scan"]!, jobs["spof-merge"]!);
@@ -148,38 +151,38 @@ public sealed class EngineTests : IAsyncLifetime
         static string Artifact(YamlNode job) => job["artifacts"]!["paths"]!.Items.Single().Text!;
 
         var shards = await Task.WhenAll(
-            Numbers(1, scan["parallel"]!)
+            GetShardNumbers(1, scan["parallel"]!)
                 .Select(index =>
-                    JobAsync(index, Script(scan), ("CI_NODE_INDEX", index), ("CI_NODE_TOTAL", scan["parallel"]!.Text!))
+                    RunJobAsync(index, Script(scan), ("CI_NODE_INDEX", index), ("CI_NODE_TOTAL", scan["parallel"]!.Text!))
                 )
         );
-        foreach (var index in Numbers(1, scan["parallel"]!))
+        foreach (var index in GetShardNumbers(1, scan["parallel"]!))
         {
             await UnpackAsync($"{index}/{Artifact(scan)}", $"merge/{Artifact(scan)}");
         }
 
-        await JobAsync("merge", Script(merge));
-        await AssertUndisturbedAsync(shards, $"merge/{Artifact(merge)}");
+        await RunJobAsync("merge", Script(merge));
+        await AssertMatchesReferenceAsync(shards, $"merge/{Artifact(merge)}");
     }
 
     [Fact]
-    public async Task The_slices_of_Azure_hand_their_artifacts_to_the_merge_side_by_side()
+    public async Task The_Azure_slices_pass_their_artifacts_to_the_merge_in_sibling_folders()
     {
         var jobs = Read("azure/fleet.yml").Single()["jobs"]!.Items;
-        var (count, publish) = (jobs[0]["strategy"]!["parallel"]!, Step(jobs[0], "publish"));
+        var (count, publish) = (jobs[0]["strategy"]!["parallel"]!, FindStep(jobs[0], "publish"));
 
         var shards = await Task.WhenAll(
-            Numbers(1, count)
+            GetShardNumbers(1, count)
                 .Select(position =>
-                    JobAsync(
+                    RunJobAsync(
                         position,
-                        Step(jobs[0], "bash")["bash"]!.Text!,
+                        FindStep(jobs[0], "bash")["bash"]!.Text!,
                         ("SYSTEM_JOBPOSITIONINPHASE", position),
                         ("SYSTEM_TOTALJOBSINPHASE", count.Text!)
                     )
                 )
         );
-        foreach (var position in Numbers(1, count))
+        foreach (var position in GetShardNumbers(1, count))
         {
             await UnpackAsync(
                 $"{position}/{publish["publish"]!.Text}",
@@ -187,8 +190,12 @@ public sealed class EngineTests : IAsyncLifetime
             );
         }
 
-        var log = await JobAsync("merge", Step(jobs[1], "bash")["bash"]!.Text!, ("PIPELINE_WORKSPACE", Folder["workspace"]));
-        await AssertUndisturbedAsync(shards, "merge/spof-report");
+        var log = await RunJobAsync(
+            "merge",
+            FindStep(jobs[1], "bash")["bash"]!.Text!,
+            ("PIPELINE_WORKSPACE", Folder["workspace"])
+        );
+        await AssertMatchesReferenceAsync(shards, "merge/spof-report");
         Assert.Equal(
             2,
             log.Split('\n')
@@ -212,44 +219,40 @@ public sealed class EngineTests : IAsyncLifetime
         "--data-transform",
         "azure-pipelines"
     )]
-    public async Task A_pipeline_fits_its_schema_and_one_with_a_misspelt_key_does_not(
-        string engine,
-        string key,
-        params string[] check
-    )
+    public async Task A_pipeline_matches_its_schema_unless_a_key_is_misspelled(string engine, string key, params string[] check)
     {
-        var text = await File.ReadAllTextAsync(Template(engine + "/fleet.yml"), TestContext.Current.CancellationToken);
-        Folder.With("as-written.yml", text).With("misspelt.yml", text.Replace(key, key + "x"));
+        var text = await File.ReadAllTextAsync(GetTemplatePath(engine + "/fleet.yml"), TestContext.Current.CancellationToken);
+        Folder.WithFile("as-written.yml", text).WithFile("misspelt.yml", text.Replace(key, key + "x"));
 
-        var (_, said, error) = await Programs.RunAsync(Folder.Root, [.. check, "as-written.yml", "misspelt.yml"]);
+        var (_, said, error) = await ExternalPrograms.RunAsync(Folder.Root, [.. check, "as-written.yml", "misspelt.yml"]);
 
         Assert.Contains("misspelt.yml", said + error, StringComparison.Ordinal);
         Assert.False(said.Contains("as-written.yml", StringComparison.Ordinal), said);
     }
 
     [Fact]
-    public async Task A_real_API_server_takes_the_jobs_by_the_commands_in_their_head_and_none_with_a_misspelt_key()
+    public async Task A_real_API_server_accepts_the_jobs_with_the_documented_commands_and_rejects_a_misspelled_key()
     {
-        Programs.Require("etcd", "kube-apiserver", "kubectl", "envsubst");
+        ExternalPrograms.Require("etcd", "kube-apiserver", "kubectl", "envsubst");
         using var key = RSA.Create();
-        var (ports, token) = (Daemon.FreePorts(3), RandomNumberGenerator.GetHexString(32));
+        var (ports, token) = (Daemon.GetFreePorts(3), RandomNumberGenerator.GetHexString(32));
         var (store, text) = (
             $"http://127.0.0.1:{ports[0]}",
-            await File.ReadAllTextAsync(Template("k8s/indexed-job.yml"), TestContext.Current.CancellationToken)
+            await File.ReadAllTextAsync(GetTemplatePath("k8s/indexed-job.yml"), TestContext.Current.CancellationToken)
         );
         Folder
-            .With("key.pem", key.ExportRSAPrivateKeyPem())
-            .With("tokens.csv", $"{token},test,test,system:masters")
-            .With("indexed-job.yml", text)
-            .With("misspelt.yml", text.Replace("parallelism", "paralelism"));
-        await _chain.StandInAsync(
+            .WithFile("key.pem", key.ExportRSAPrivateKeyPem())
+            .WithFile("tokens.csv", $"{token},test,test,system:masters")
+            .WithFile("indexed-job.yml", text)
+            .WithFile("misspelt.yml", text.Replace("parallelism", "paralelism"));
+        await _chain.CreateStubAsync(
             "kubectl",
-            $"exec '{Programs.Find("kubectl")}' --kubeconfig=/dev/null --cache-dir=cache --server=https://127.0.0.1:{ports[2]} --certificate-authority=apiserver.crt --token={token} \"$@\"\n"
+            $"exec '{ExternalPrograms.Find("kubectl")}' --kubeconfig=/dev/null --cache-dir=cache --server=https://127.0.0.1:{ports[2]} --certificate-authority=apiserver.crt --token={token} \"$@\"\n"
         );
         using var etcd = new Daemon(
             Folder["etcd.log"],
             [
-                Programs.Find("etcd")!,
+                ExternalPrograms.Find("etcd")!,
                 "--data-dir",
                 Folder["etcd"],
                 "--listen-client-urls",
@@ -263,7 +266,7 @@ public sealed class EngineTests : IAsyncLifetime
         using var server = new Daemon(
             Folder["server.log"],
             [
-                Programs.Find("kube-apiserver")!,
+                ExternalPrograms.Find("kube-apiserver")!,
                 "--etcd-servers",
                 store,
                 "--bind-address=127.0.0.1",
@@ -280,7 +283,7 @@ public sealed class EngineTests : IAsyncLifetime
                 Folder["key.pem"],
             ]
         );
-        await Daemon.UntilAsync(async () => (await ShellAsync("kubectl get namespace default")).Code == 0, Folder.Root);
+        await Daemon.WaitUntilAsync(async () => (await ShellAsync("kubectl get namespace default")).Code == 0, Folder.Root);
         string[] commands =
         [
             .. text.Split('\n')
@@ -288,7 +291,7 @@ public sealed class EngineTests : IAsyncLifetime
                 .SelectMany(line => line[1..].Split("&&")),
         ];
 
-        // There is no node, so the wait is left out. The second run must hold the merge back again.
+        // There is no node, so the wait is skipped. The second run must suspend the merge again.
         var (_, said, error) = await ShellAsync(
             string.Join(
                 " && ",
@@ -307,6 +310,10 @@ public sealed class EngineTests : IAsyncLifetime
         );
 
         Task<(int Code, string Out, string Error)> ShellAsync(string script) =>
-            Programs.RunAsync(Folder.Root, ["sh", "-c", script], [.. _chain.Variables, ("DOTNET_SDK_IMAGE", "dotnet/sdk:10.0")]);
+            ExternalPrograms.RunAsync(
+                Folder.Root,
+                ["sh", "-c", script],
+                [.. _chain.Variables, ("DOTNET_SDK_IMAGE", "dotnet/sdk:10.0")]
+            );
     }
 }

@@ -2,21 +2,25 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Fleets;
 
-/// <summary>A fleet scans what is not done, and whatever fails or is lost shows in the merge.</summary>
+/// <summary>
+/// Verifies that a fleet scans only pending repositories, and that failed or missing scans appear in the merge.
+/// </summary>
 public sealed class FleetTests : IDisposable
 {
-    private readonly TemporaryFolder _folder = new TemporaryFolder().With("shop/app.yaml", Shop.Manifest).With("org.yml", "");
+    private readonly TemporaryFolder _folder = new TemporaryFolder()
+        .WithFile("shop/app.yaml", ShopFixture.Manifest)
+        .WithFile("org.yml", "");
 
     public void Dispose() => _folder.Dispose();
 
-    /// <returns>The exit code, and what became of each repository.</returns>
+    /// <returns>The exit code and the outcome for each repository.</returns>
     private async Task<string> ScanAsync(string list, params string[] options)
     {
-        var (code, output, error) = await Shop.RunAsync([
+        var (code, output, error) = await ShopFixture.RunAsync([
             "fleet",
             "scan",
             "--repos",
-            _folder.With("repos.txt", list)["repos.txt"],
+            _folder.WithFile("repos.txt", list)["repos.txt"],
             "--work",
             _folder["work"],
             "--resume",
@@ -31,31 +35,31 @@ public sealed class FleetTests : IDisposable
     }
 
     private async Task<string> MergeAsync() =>
-        (await Shop.RunAsync("merge", _folder["work"], "--org", _folder["org.yml"], "--format", "json")).Out;
+        (await ShopFixture.RunAsync("merge", _folder["work"], "--org", _folder["org.yml"], "--format", "json")).Out;
 
     [Fact]
-    public async Task Only_what_has_changed_or_was_lost_is_scanned_again()
+    public async Task Only_changed_repositories_and_those_with_missing_results_are_scanned_again()
     {
         Assert.Equal("0: scanned shop", await ScanAsync("shop"));
         File.SetLastWriteTimeUtc(_folder["shop/app.yaml"], DateTime.UtcNow.AddDays(-1));
         Assert.Equal("0: unchanged shop", await ScanAsync("shop"));
 
-        _folder.With("shop/app.yaml", Shop.Manifest.Replace("replicas: 1", "replicas: 2"));
+        _folder.WithFile("shop/app.yaml", ShopFixture.Manifest.Replace("replicas: 1", "replicas: 2"));
         Assert.Equal("0: scanned shop", await ScanAsync("shop"));
         var result = await MergeAsync();
 
-        _folder.With("work/shop/fragment.spof.gz", "");
+        _folder.WithFile("work/shop/fragment.spof.gz", "");
         Assert.Equal("0: scanned shop", await ScanAsync("shop"));
         Assert.Equal(result, await MergeAsync());
 
-        _folder.With("shop/cdk.out/Shop.template.json", "{ \"Resources\": {} }");
+        _folder.WithFile("shop/cdk.out/Shop.template.json", "{ \"Resources\": {} }");
         Assert.Equal("0: scanned shop", await ScanAsync("shop"));
     }
 
     [Fact]
-    public async Task A_repository_that_fails_or_that_no_shard_came_to_is_a_gap_and_one_that_left_the_list_is_gone()
+    public async Task A_failed_or_unscanned_repository_is_a_gap_and_an_unlisted_one_is_removed()
     {
-        _folder.With("wrong/spof.yml", "nodse: []");
+        _folder.WithFile("wrong/spof.yml", "nodse: []");
         Assert.Equal(
             "0: failed gone, failed wrong, scanned shop",
             await ScanAsync("source,name,size\n# three\nshop\ngone\nwrong")
@@ -67,7 +71,7 @@ public sealed class FleetTests : IDisposable
         );
         Assert.Equal("0: unchanged shop", await ScanAsync("shop,,9\ngone\nshop,later,1", "--shard", "1/2"));
 
-        var (status, merged) = (await Shop.RunAsync("fleet", "status", _folder["work"]), await MergeAsync());
+        var (status, merged) = (await ShopFixture.RunAsync("fleet", "status", _folder["work"]), await MergeAsync());
 
         Assert.Equal(1, status.Code);
         Assert.StartsWith("1 of 3 done, 1 failed, 1 not scanned", status.Out, StringComparison.Ordinal);
@@ -77,25 +81,25 @@ public sealed class FleetTests : IDisposable
     }
 
     [Fact]
-    public async Task A_result_that_cannot_be_written_fails_the_shard_and_no_other_repository()
+    public async Task A_result_that_cannot_be_written_fails_the_shard_but_not_other_repositories()
     {
-        _folder.With("work/blocked", "a file where its folder would be");
+        _folder.WithFile("work/blocked", "a file where its folder would be");
 
         Assert.Equal("2: lost blocked, scanned shop", await ScanAsync("shop\nshop,blocked"));
     }
 
     [Fact]
-    public async Task An_address_is_cloned_once_for_each_commit()
+    public async Task A_repository_URL_is_cloned_once_per_commit()
     {
         var (address, commit) = (
             new Uri(_folder["shop"]).AbsoluteUri + ",acme/shop",
-            await Programs.CommitAsync(_folder["shop"])
+            await ExternalPrograms.CommitAsync(_folder["shop"])
         );
 
         Assert.Equal("0: scanned acme/shop", await ScanAsync(address));
         Assert.Equal("0: unchanged acme/shop", await ScanAsync(address));
         Assert.Contains(commit.Trim(), await MergeAsync(), StringComparison.Ordinal);
-        await Programs.CommitAsync(_folder["shop"]);
+        await ExternalPrograms.CommitAsync(_folder["shop"]);
         Assert.Equal("0: scanned acme/shop", await ScanAsync(address));
     }
 
@@ -105,7 +109,7 @@ public sealed class FleetTests : IDisposable
     [InlineData("shop,shop,large", "repos.txt:1: a line must be")]
     [InlineData("https://ann:hunter2@git.example.com/shop.git", "repos.txt:1: a URL must not contain a user")]
     [InlineData("# none", "does not list any repository")]
-    public async Task A_wrong_list_is_refused_with_its_line(string list, string problem)
+    public async Task An_invalid_list_is_rejected_with_its_line(string list, string problem)
     {
         var said = await ScanAsync(list);
 

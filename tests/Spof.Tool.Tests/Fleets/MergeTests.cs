@@ -6,7 +6,10 @@ using static Spof.Tool.Tests.Joins.SmallSystem;
 
 namespace Spof.Tool.Tests.Fleets;
 
-/// <summary>What one repository needs is joined with what another provides where that is certain, and is listed where it is not.</summary>
+/// <summary>
+/// Verifies that a dependency of one repository is linked to its provider in another if the match is certain, and is listed
+/// otherwise.
+/// </summary>
 public sealed class MergeTests
 {
     private const string Client =
@@ -16,18 +19,19 @@ public sealed class MergeTests
     private const string Pay = """app.MapGet("/", (Till till) => till.PayAsync());""";
     private const string Hours = """app.MapGet("/hours", () => 9);""";
 
-    /// <summary>Two instances of a public program that calls one address.</summary>
-    private static SmallSystem Desk(string address) =>
-        new SmallSystem().Program("Desk", Client, Pay, Till).Deploy("desk", 2, Variable("Till", address));
+    /// <summary>Creates two instances of a public program that calls one address.</summary>
+    private static SmallSystem CreateDesk(string address) =>
+        new SmallSystem().AddProgram("Desk", Client, Pay, Till).Deploy("desk", 2, FormatVariable("Till", address));
 
-    /// <summary>The same without code.</summary>
-    private static SmallSystem BareDesk(string address) => new SmallSystem().Deploy("desk", 2, Variable("TILL_URL", address));
+    /// <summary>Creates the same deployment without source code.</summary>
+    private static SmallSystem CreateDeskWithoutCode(string address) =>
+        new SmallSystem().Deploy("desk", 2, FormatVariable("TILL_URL", address));
 
-    private static SmallSystem One(string name, string container = "", string? image = null) =>
+    private static SmallSystem CreateSingleInstance(string name, string container = "", string? image = null) =>
         new SmallSystem().Deploy(name, 1, container, image: image);
 
-    private static SmallSystem Ingress(SmallSystem system, string service, string path) =>
-        system.Object(
+    private static SmallSystem AddIngress(SmallSystem system, string service, string path) =>
+        system.AddObject(
             "networking.k8s.io/v1",
             "Ingress",
             service,
@@ -35,13 +39,13 @@ public sealed class MergeTests
         );
 
     [Fact]
-    public async Task The_sample_stops_one_route_across_three_repositories_and_names_the_owner_of_each_hop()
+    public async Task The_sample_reports_a_route_failure_across_three_repositories_with_the_owner_of_each_hop()
     {
         using var folder = new TemporaryFolder();
         var sample = Path.Join(Repository.Root, "samples", "Company");
         foreach (var name in await File.ReadAllLinesAsync(Path.Join(sample, "repos.txt"), TestContext.Current.CancellationToken))
         {
-            await Shop.RunAsync(
+            await ShopFixture.RunAsync(
                 "fragment",
                 Path.Join(sample, name),
                 "--root",
@@ -51,7 +55,7 @@ public sealed class MergeTests
             );
         }
 
-        var (code, text, _) = await Shop.RunAsync(
+        var (code, text, _) = await ShopFixture.RunAsync(
             "merge",
             folder.Root,
             "--org",
@@ -64,7 +68,7 @@ public sealed class MergeTests
 
         Assert.Equal(1, code);
         Assert.Matches(@"\n +webshop +2 routes +1 route requires databases/ledger\r?\n", text);
-        var (_, failure, _) = await Shop.RunAsync("fail", "ledger", "--from", folder["org.json"]);
+        var (_, failure, _) = await ShopFixture.RunAsync("fail", "ledger", "--from", folder["org.json"]);
         Assert.Contains("Without databases/ledger [databases, dba], 2 of 2 services", failure, StringComparison.Ordinal);
         Assert.Matches(@"down +webshop +POST /checkout +through payments", failure);
         Assert.Matches(@"up +webshop +GET /catalogue", failure);
@@ -75,12 +79,12 @@ public sealed class MergeTests
 
         Assert.Contains(
             "databases/ledger: Add a standby with automatic failover.",
-            (await Shop.RunAsync("advise", "--from", folder["org.json"])).Out,
+            (await ShopFixture.RunAsync("advise", "--from", folder["org.json"])).Out,
             StringComparison.Ordinal
         );
         Assert.Contains(
             "[payments, team-payments]",
-            (await Shop.RunAsync("explain", "ledger", "--from", folder["org.json"])).Out,
+            (await ShopFixture.RunAsync("explain", "ledger", "--from", folder["org.json"])).Out,
             StringComparison.Ordinal
         );
     }
@@ -92,14 +96,13 @@ public sealed class MergeTests
     [InlineData("http://till.other.svc", "desk: (till.other)\npay/till: pay/till")]
     [InlineData("http://tills.default", "desk: (tills.default)\npay/till: pay/till")]
     [InlineData("https://api.stripe.com", "desk: api.stripe.com\npay/till: pay/till")]
-    public async Task A_name_is_joined_where_it_is_the_same_and_what_is_called_is_no_entry_point_any_more(
-        string address,
-        string stops
-    )
+    public async Task Matching_names_are_linked_and_the_called_service_is_no_longer_an_entry_point(string address, string stops)
     {
-        using var company = new Company().With("desk", Desk(address)).With("pay", One("till"));
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDesk(address))
+            .AddRepository("pay", CreateSingleInstance("till"));
 
-        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+        Assert.Equal(stops, RepositorySet.DescribeSinglePoints(await company.MergeAsync()));
     }
 
     [Theory]
@@ -109,17 +112,17 @@ public sealed class MergeTests
     [InlineData("joins: [{ need: 'till.*', in: other, provider: pay }]", "desk: (till.default)", "has no effect")]
     [InlineData("joins: [{ need: 'till.*', provider: pey }]", "desk: (till.default)", "there is no repository 'pey'")]
     [InlineData("repositories: [{ match: pay, namespace: money }]", "desk: shop/till", null)]
-    public async Task A_name_that_several_provide_is_listed_until_a_rule_says_which(string rules, string stops, string? said)
+    public async Task A_name_with_several_providers_is_listed_until_a_rule_selects_one(string rules, string stops, string? said)
     {
-        using var company = new Company()
-            .With("desk", BareDesk("http://till"))
-            .With("pay", One("till"))
-            .With("shop", One("till"))
-            .Org(rules);
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDeskWithoutCode("http://till"))
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("shop", CreateSingleInstance("till"))
+            .WriteOrganizationSettings(rules);
 
         var merged = await company.MergeAsync();
 
-        Assert.StartsWith(stops + "\n", Company.Stops(merged), StringComparison.Ordinal);
+        Assert.StartsWith(stops + "\n", RepositorySet.DescribeSinglePoints(merged), StringComparison.Ordinal);
         string[] texts =
         [
             .. merged.System.Remarks.Select(r => r.Text),
@@ -132,28 +135,32 @@ public sealed class MergeTests
     }
 
     [Fact]
-    public async Task A_rule_joins_a_name_that_no_manifest_makes()
+    public async Task A_rule_links_a_name_that_no_manifest_declares()
     {
-        using var company = new Company()
-            .With("desk", Desk("https://cash.acme.com"))
-            .With("pay", One("till").Deploy("audit", 1))
-            .Org("joins: [{ need: cash.acme.com, provider: pay, name: till }]");
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDesk("https://cash.acme.com"))
+            .AddRepository("pay", CreateSingleInstance("till").Deploy("audit", 1))
+            .WriteOrganizationSettings("joins: [{ need: cash.acme.com, provider: pay, name: till }]");
 
         var merged = await company.MergeAsync();
 
-        Assert.Equal("desk: pay/till\npay/audit: pay/audit", Company.Stops(merged));
+        Assert.Equal("desk: pay/till\npay/audit: pay/audit", RepositorySet.DescribeSinglePoints(merged));
         Assert.Contains(merged.Findings.First(f => f.NodeName == "pay/till").Chain, hop => hop.At.Path == "org.yml");
     }
 
     [Fact]
-    public async Task Two_repositories_with_the_same_names_keep_each_its_own_and_share_a_third_party()
+    public async Task Two_repositories_with_the_same_names_keep_separate_components_and_share_a_third_party()
     {
-        static SmallSystem Shop() => Desk("https://api.stripe.com").Deploy("desk", 1, Variable("Till", "https://api.stripe.com"));
-        using var company = new Company().With("north", Shop()).With("south", Shop());
+        static SmallSystem Shop() =>
+            CreateDesk("https://api.stripe.com").Deploy("desk", 1, FormatVariable("Till", "https://api.stripe.com"));
+        using var company = new RepositorySet().AddRepository("north", Shop()).AddRepository("south", Shop());
 
         var merged = await company.MergeAsync();
 
-        Assert.Equal("north/desk: api.stripe.com, north/desk\nsouth/desk: api.stripe.com, south/desk", Company.Stops(merged));
+        Assert.Equal(
+            "north/desk: api.stripe.com, north/desk\nsouth/desk: api.stripe.com, south/desk",
+            RepositorySet.DescribeSinglePoints(merged)
+        );
         Assert.Equal(2, merged.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "api.stripe.com" }).Stops.Length);
     }
 
@@ -161,71 +168,72 @@ public sealed class MergeTests
     [InlineData("https://api.acme.com/till/", "desk: pay/till")]
     [InlineData("https://api.acme.com/stock/", "desk: store/stock")]
     [InlineData("https://api.acme.com/other/", "desk: (api.acme.com)")]
-    public async Task A_public_host_is_joined_by_the_path(string address, string stops)
+    public async Task A_public_host_is_linked_by_path(string address, string stops)
     {
-        using var company = new Company()
-            .With("desk", Desk(address))
-            .With("pay", Ingress(One("till"), "till", "/till"))
-            .With("store", Ingress(One("stock"), "stock", "/stock"));
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDesk(address))
+            .AddRepository("pay", AddIngress(CreateSingleInstance("till"), "till", "/till"))
+            .AddRepository("store", AddIngress(CreateSingleInstance("stock"), "stock", "/stock"));
 
-        Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+        Assert.StartsWith(stops + "\n", RepositorySet.DescribeSinglePoints(await company.MergeAsync()), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("/till", "desk: pay/till")]
     [InlineData("/docs", "desk: (api.acme.com)")]
-    public async Task The_only_route_of_a_host_answers_only_for_its_path(string path, string stops)
+    public async Task The_only_route_of_a_host_matches_only_its_path(string path, string stops)
     {
-        using var company = new Company()
-            .With("desk", Desk("https://api.acme.com/till/"))
-            .With("pay", Ingress(One("till"), "till", path));
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDesk("https://api.acme.com/till/"))
+            .AddRepository("pay", AddIngress(CreateSingleInstance("till"), "till", path));
 
-        Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+        Assert.StartsWith(stops + "\n", RepositorySet.DescribeSinglePoints(await company.MergeAsync()), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("http://till", "desk: shop/till")]
     [InlineData("http://till.default.svc", "desk: pay/till")]
-    public async Task The_namespace_of_a_repository_changes_no_address_that_names_one(string address, string stops)
+    public async Task The_namespace_of_a_repository_does_not_change_a_namespace_qualified_address(string address, string stops)
     {
-        using var company = new Company()
-            .With("desk", BareDesk(address))
-            .With("pay", One("till"))
-            .With("shop", One("till"))
-            .Org("repositories: [{ match: desk, namespace: shop }, { match: shop, namespace: shop }]");
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDeskWithoutCode(address))
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("shop", CreateSingleInstance("till"))
+            .WriteOrganizationSettings("repositories: [{ match: desk, namespace: shop }, { match: shop, namespace: shop }]");
 
-        Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+        Assert.StartsWith(stops + "\n", RepositorySet.DescribeSinglePoints(await company.MergeAsync()), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("true", "pay/till, platform/proxy")]
     [InlineData("false", "pay/till")]
-    public async Task An_ingress_that_stands_alone_needs_its_backend_and_the_controller_of_its_class(
-        string isDefault,
-        string stops
-    )
+    public async Task A_standalone_Ingress_requires_its_backend_and_the_controller_of_its_class(string isDefault, string stops)
     {
-        var platform = One("proxy", "args: [--ingress-class=edge]")
-            .File(
+        var platform = CreateSingleInstance("proxy", "args: [--ingress-class=edge]")
+            .AddFile(
                 "k8s/class.yaml",
                 $"{{ apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {{ name: edge, annotations: {{ ingressclass.kubernetes.io/is-default-class: '{isDefault}' }} }} }}"
             );
-        using var company = new Company()
-            .With("edge", Ingress(new(), "till", "/"))
-            .With("pay", One("till"))
-            .With("platform", platform);
+        using var company = new RepositorySet()
+            .AddRepository("edge", AddIngress(new(), "till", "/"))
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("platform", platform);
 
-        Assert.Contains($"api.acme.com/: {stops}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
+        Assert.Contains(
+            $"api.acme.com/: {stops}\n",
+            RepositorySet.DescribeSinglePoints(await company.MergeAsync()) + "\n",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task A_list_of_variables_from_another_repository_is_told_as_not_known()
+    public async Task A_variable_source_from_another_repository_is_reported_as_unknown()
     {
-        using var company = new Company()
-            .With("desk", new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]"))
-            .With("ops", new SmallSystem().Object("v1", "ConfigMap", "shared", "data: { MODE: fast }"));
+        using var company = new RepositorySet()
+            .AddRepository("desk", new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]"))
+            .AddRepository("ops", new SmallSystem().AddObject("v1", "ConfigMap", "shared", "data: { MODE: fast }"));
 
-        Assert.Equal("desk: (desk's environment)", Company.Stops(await company.MergeAsync()));
+        Assert.Equal("desk: (desk's environment)", RepositorySet.DescribeSinglePoints(await company.MergeAsync()));
     }
 
     [Theory]
@@ -234,7 +242,7 @@ public sealed class MergeTests
     [InlineData(2, 2, "desk", "desk:", false)]
     [InlineData(3, 1, "other", "desk:", true)]
     [InlineData(1, 2, "desk", "desk: desk", true)]
-    public async Task An_autoscaler_of_another_repository_takes_instances_away_or_is_named(
+    public async Task An_autoscaler_in_another_repository_lowers_the_instance_count_or_is_reported(
         int replicas,
         int least,
         string scaled,
@@ -242,30 +250,36 @@ public sealed class MergeTests
         bool isNamed
     )
     {
-        using var company = new Company()
-            .With("desk", new SmallSystem().Deploy("desk", replicas))
-            .With("ops", Autoscaler(scaled, least));
+        using var company = new RepositorySet()
+            .AddRepository("desk", new SmallSystem().Deploy("desk", replicas))
+            .AddRepository("ops", CreateAutoscaler(scaled, least));
 
-        var (_, text, _) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
+        var (_, text, _) = await ShopFixture.RunAsync(["merge", .. await company.CreateFragmentsAsync()]);
 
-        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+        Assert.Equal(stops, RepositorySet.DescribeSinglePoints(await company.MergeAsync()));
         Assert.Equal(isNamed, System.Text.RegularExpressions.Regex.IsMatch(text, $@"scales\s+Deployment\s+'{scaled}'"));
     }
 
     [Fact]
-    public async Task A_changed_autoscaler_is_judged_with_the_workload_that_it_scales()
+    public async Task A_changed_autoscaler_is_analyzed_with_the_workload_that_it_scales()
     {
-        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 3)).With("ops", Autoscaler("desk", 2));
-        Autoscaler("desk", 1).WriteTo(company.Folder, "next/ops");
-        await Shop.RunAsync("fragment", company.Folder["next/ops"], "-o", company.Folder["next.spof.gz"]);
+        using var company = new RepositorySet()
+            .AddRepository("desk", new SmallSystem().Deploy("desk", 3))
+            .AddRepository("ops", CreateAutoscaler("desk", 2));
+        CreateAutoscaler("desk", 1).WriteTo(company.Folder, "next/ops");
+        await ShopFixture.RunAsync("fragment", company.Folder["next/ops"], "-o", company.Folder["next.spof.gz"]);
 
-        var merged = await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.Folder["next.spof.gz"]]);
+        var merged = await company.MergeAsync([
+            .. await company.CreateFragmentsAsync(),
+            "--changed",
+            company.Folder["next.spof.gz"],
+        ]);
 
-        Assert.Equal("desk: desk", Company.Stops(merged));
+        Assert.Equal("desk: desk", RepositorySet.DescribeSinglePoints(merged));
     }
 
-    private static SmallSystem Autoscaler(string scaled, int least) =>
-        new SmallSystem().Object(
+    private static SmallSystem CreateAutoscaler(string scaled, int least) =>
+        new SmallSystem().AddObject(
             "autoscaling/v2",
             "HorizontalPodAutoscaler",
             "load",
@@ -275,71 +289,82 @@ public sealed class MergeTests
     [Theory]
     [InlineData("shared", "desk:")]
     [InlineData("other", "desk: (desk's environment)")]
-    public async Task A_scan_alone_does_not_know_where_a_missing_list_of_variables_leads(string declared, string stops) =>
+    public async Task A_single_repository_scan_treats_the_targets_of_a_missing_variable_source_as_unknown(
+        string declared,
+        string stops
+    ) =>
         Assert.Equal(
             stops,
-            Company.Stops(
+            RepositorySet.DescribeSinglePoints(
                 await new SmallSystem()
                     .Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]")
-                    .Object("v1", "ConfigMap", declared, "data: { MODE: fast }")
+                    .AddObject("v1", "ConfigMap", declared, "data: { MODE: fast }")
                     .ScanAsync()
             )
         );
 
     [Fact]
-    public async Task A_changed_fragment_that_gives_up_a_host_leaves_it_to_who_answers_for_the_domain()
+    public async Task A_host_that_a_changed_fragment_drops_resolves_to_the_provider_of_its_domain()
     {
-        var rest = One("rest")
-            .Object(
+        var rest = CreateSingleInstance("rest")
+            .AddObject(
                 "networking.k8s.io/v1",
                 "Ingress",
                 "rest",
                 "spec: { rules: [{ host: '*.acme.com', http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: rest, port: { number: 80 } } } }] } }] }"
             );
-        using var company = new Company()
-            .With("desk", Desk("https://api.acme.com/"))
-            .With("pay", Ingress(One("till"), "till", "/"))
-            .With("old", rest);
-        One("till").WriteTo(company.Folder, "next/pay");
-        await Shop.RunAsync("fragment", company.Folder["next/pay"], "-o", company.Folder["next.spof.gz"]);
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDesk("https://api.acme.com/"))
+            .AddRepository("pay", AddIngress(CreateSingleInstance("till"), "till", "/"))
+            .AddRepository("old", rest);
+        CreateSingleInstance("till").WriteTo(company.Folder, "next/pay");
+        await ShopFixture.RunAsync("fragment", company.Folder["next/pay"], "-o", company.Folder["next.spof.gz"]);
 
-        var merged = await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.Folder["next.spof.gz"]]);
+        var merged = await company.MergeAsync([
+            .. await company.CreateFragmentsAsync(),
+            "--changed",
+            company.Folder["next.spof.gz"],
+        ]);
 
-        Assert.StartsWith("desk: old/rest\n", Company.Stops(merged), StringComparison.Ordinal);
+        Assert.StartsWith("desk: old/rest\n", RepositorySet.DescribeSinglePoints(merged), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("", "(redis)")]
     [InlineData("joins: [{ need: redis, provider: other }]", "other/redis")]
-    public async Task A_service_of_Compose_is_found_from_another_repository_only_by_a_rule(string rules, string stops)
+    public async Task A_Compose_service_is_linked_from_another_repository_only_by_a_rule(string rules, string stops)
     {
-        using var company = new Company()
-            .Org(rules)
-            .With("other", new SmallSystem().File("compose.yaml", "services: { redis: { image: redis } }"))
-            .With(
+        using var company = new RepositorySet()
+            .WriteOrganizationSettings(rules)
+            .AddRepository("other", new SmallSystem().AddFile("compose.yaml", "services: { redis: { image: redis } }"))
+            .AddRepository(
                 "desk",
-                new SmallSystem().File(
+                new SmallSystem().AddFile(
                     "compose.yaml",
                     "services: { desk: { image: acme/desk, ports: ['80:80'], environment: { REDIS_URL: 'redis://redis' } } }"
                 )
             );
 
-        Assert.StartsWith($"desk: desk, {stops}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"desk: desk, {stops}\n",
+            RepositorySet.DescribeSinglePoints(await company.MergeAsync()) + "\n",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task The_Compose_file_of_a_developer_does_not_keep_code_from_where_it_is_deployed()
+    public async Task A_development_Compose_file_does_not_prevent_linking_code_to_its_deployment()
     {
         var code = new SmallSystem()
-            .Program("Desk", Client, Pay, Till)
-            .File(
+            .AddProgram("Desk", Client, Pay, Till)
+            .AddFile(
                 "compose.yaml",
                 "services: { desk: { image: acme/desk, environment: { ASPNETCORE_ENVIRONMENT: Development, Till: 'http://fake' } }, fake: { image: acme/fake } }"
             );
-        using var company = new Company()
-            .With("code", code)
-            .With("pay", One("till"))
-            .With("deploy", new SmallSystem().Deploy("desk", 2, Variable("Till", "http://till")));
+        using var company = new RepositorySet()
+            .AddRepository("code", code)
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("deploy", new SmallSystem().Deploy("desk", 2, FormatVariable("Till", "http://till")));
 
         var merged = await company.MergeAsync();
 
@@ -351,30 +376,41 @@ public sealed class MergeTests
     }
 
     [Fact]
-    public async Task A_changed_fragment_that_replaces_none_is_refused()
+    public async Task A_changed_fragment_that_replaces_no_existing_fragment_is_rejected()
     {
-        using var company = new Company().With("pay", One("till")).With("pay-pr", One("till"));
-        var all = await company.FragmentsAsync();
+        using var company = new RepositorySet()
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("pay-pr", CreateSingleInstance("till"));
+        var all = await company.CreateFragmentsAsync();
 
-        var (code, _, error) = await Shop.RunAsync("merge", all[0], "--changed", all[1]);
+        var (code, _, error) = await ShopFixture.RunAsync("merge", all[0], "--changed", all[1]);
 
         Assert.Equal(2, code);
         Assert.Contains("No fragment is named 'pay-pr'", error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task An_external_name_leads_on_into_a_third_repository()
+    public async Task An_ExternalName_resolves_into_a_third_repository()
     {
-        using var company = new Company()
-            .With("desk", BareDesk("http://cash"))
-            .With("pay", One("till"))
-            .With(
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDeskWithoutCode("http://cash"))
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository(
                 "names",
-                One("audit")
-                    .Object("v1", "Service", "cash", "spec: { type: ExternalName, externalName: till.default.svc.cluster.local }")
+                CreateSingleInstance("audit")
+                    .AddObject(
+                        "v1",
+                        "Service",
+                        "cash",
+                        "spec: { type: ExternalName, externalName: till.default.svc.cluster.local }"
+                    )
             );
 
-        Assert.StartsWith("desk: pay/till\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "desk: pay/till\n",
+            RepositorySet.DescribeSinglePoints(await company.MergeAsync()),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -387,49 +423,57 @@ public sealed class MergeTests
         string stops
     )
     {
-        using var company = new Company()
-            .With("code", new SmallSystem().Program("Desk", Client, Pay, Till))
-            .With("pay", One("till"))
-            .With(
+        using var company = new RepositorySet()
+            .AddRepository("code", new SmallSystem().AddProgram("Desk", Client, Pay, Till))
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository(
                 "deploy",
-                new SmallSystem().Deploy("desk", 2, Variable(key, key == "Till" ? "http://till" : "on"), image: image)
+                new SmallSystem().Deploy("desk", 2, FormatVariable(key, key == "Till" ? "http://till" : "on"), image: image)
             );
 
-        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+        Assert.Equal(stops, RepositorySet.DescribeSinglePoints(await company.MergeAsync()));
     }
 
     [Theory]
     [InlineData("Acme.Rates", "desk: api.stripe.com?")]
     [InlineData("Acme.Other", "desk:")]
-    public async Task Who_references_a_package_perhaps_needs_what_its_code_calls(string package, string stops)
+    public async Task A_program_may_depend_on_the_services_that_a_referenced_package_calls(string package, string stops)
     {
-        using var company = new Company()
-            .With("rates", CreateRatesLibrary())
-            .With(
+        using var company = new RepositorySet()
+            .AddRepository("rates", CreateRatesLibrary())
+            .AddRepository(
                 "desk",
-                new SmallSystem().Program("Desk", "", """app.MapGet("/", () => 1);""", "", package + "@1.0.0").Deploy("desk", 2)
+                new SmallSystem()
+                    .AddProgram("Desk", "", """app.MapGet("/", () => 1);""", "", package + "@1.0.0")
+                    .Deploy("desk", 2)
             );
 
-        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+        Assert.Equal(stops, RepositorySet.DescribeSinglePoints(await company.MergeAsync()));
     }
 
     [Fact]
-    public async Task Every_group_of_routes_may_need_what_a_package_calls()
+    public async Task Every_route_group_may_depend_on_the_services_that_a_package_calls()
     {
-        using var company = new Company()
-            .With("rates", CreateRatesLibrary())
-            .With("desk", new SmallSystem().Program("Desk", Client, Pay + Hours, Till, "Acme.Rates@1.0.0").Deploy("desk", 2));
+        using var company = new RepositorySet()
+            .AddRepository("rates", CreateRatesLibrary())
+            .AddRepository(
+                "desk",
+                new SmallSystem().AddProgram("Desk", Client, Pay + Hours, Till, "Acme.Rates@1.0.0").Deploy("desk", 2)
+            );
 
-        Assert.Equal("desk: api.stripe.com?\ndesk: api.stripe.com?, (Till)", Company.Stops(await company.MergeAsync()));
+        Assert.Equal(
+            "desk: api.stripe.com?\ndesk: api.stripe.com?, (Till)",
+            RepositorySet.DescribeSinglePoints(await company.MergeAsync())
+        );
     }
 
     private static SmallSystem CreateRatesLibrary() =>
         new SmallSystem()
-            .File(
+            .AddFile(
                 "Acme.Rates.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
-            .File(
+            .AddFile(
                 "Rates.cs",
                 """public static class Rates { static readonly HttpClient Http = new(); public static Task<string> NowAsync() => Http.GetStringAsync("https://api.stripe.com/v1"); }"""
             );
@@ -440,9 +484,9 @@ public sealed class MergeTests
     public async Task An_unresolved_address_stays_with_the_route_that_uses_it(string address)
     {
         var desk = new SmallSystem()
-            .Program("Desk", Client, Pay + Hours, Till)
-            .Deploy("desk", 2, address.Length == 0 ? "" : Variable("Till", address));
-        using var company = new Company().With("shop", desk).With("pay", One("till"));
+            .AddProgram("Desk", Client, Pay + Hours, Till)
+            .Deploy("desk", 2, address.Length == 0 ? "" : FormatVariable("Till", address));
+        using var company = new RepositorySet().AddRepository("shop", desk).AddRepository("pay", CreateSingleInstance("till"));
 
         var merged = await company.MergeAsync();
 
@@ -455,13 +499,13 @@ public sealed class MergeTests
     [Fact]
     public async Task A_program_that_another_repository_deploys_keeps_its_routes_and_its_unresolved_address()
     {
-        using var company = new Company()
-            .With("code", new SmallSystem().Program("Desk", Client, Pay + Hours, Till))
-            .With("deploy", new SmallSystem().Deploy("desk", 2));
+        using var company = new RepositorySet()
+            .AddRepository("code", new SmallSystem().AddProgram("Desk", Client, Pay + Hours, Till))
+            .AddRepository("deploy", new SmallSystem().Deploy("desk", 2));
 
         var merged = await company.MergeAsync();
 
-        Assert.Equal("deploy/desk: (Till)", Company.Stops(merged));
+        Assert.Equal("deploy/desk: (Till)", RepositorySet.DescribeSinglePoints(merged));
         Assert.Equal(["GET /", "GET /hours"], FindService(merged, "deploy/desk").Routes.Select(r => r.Name));
         Assert.Equal("Till", Assert.Single(merged.System.Targets[0].Unlinked).Key);
     }
@@ -470,12 +514,12 @@ public sealed class MergeTests
     public async Task A_proxy_is_the_gateway_for_a_service_of_another_repository()
     {
         var edge = new SmallSystem()
-            .File("site.conf", "server { listen 80; location /pay { proxy_pass http://till.default.svc.cluster.local; } }")
-            .File(
+            .AddFile("site.conf", "server { listen 80; location /pay { proxy_pass http://till.default.svc.cluster.local; } }")
+            .AddFile(
                 "compose.yaml",
                 "services: { door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] } }"
             );
-        using var company = new Company().With("edge", edge).With("pay", One("till"));
+        using var company = new RepositorySet().AddRepository("edge", edge).AddRepository("pay", CreateSingleInstance("till"));
 
         var door = FindService(await company.MergeAsync(), "edge/door");
 
@@ -489,7 +533,7 @@ public sealed class MergeTests
     [InlineData("Paid", "rabbit", true)]
     [InlineData("Refunded", "rabbit", false)]
     [InlineData("Paid", "hare", false)]
-    public async Task A_consumer_needs_who_sends_its_messages_through_the_same_broker(
+    public async Task A_consumer_depends_on_the_producers_of_its_messages_on_the_same_broker(
         string taken,
         string broker,
         bool needsSender
@@ -498,33 +542,33 @@ public sealed class MergeTests
         static string Bus(string host, string more = "") =>
             $$"""builder.Services.AddMassTransit(x => { {{more}} x.UsingRabbitMq((c, bus) => bus.Host("{{host}}")); });""";
         var sender = new SmallSystem()
-            .Program(
+            .AddProgram(
                 "Desk",
                 Bus("rabbit"),
                 """app.MapPost("/", (IPublishEndpoint bus) => bus.Publish(new Paid()));""",
                 "record Paid;",
                 "MassTransit.RabbitMQ@8.2.0"
             )
-            .Imports("Desk", "MassTransit")
+            .AddUsings("Desk", "MassTransit")
             .Deploy("desk", 1);
         var consumer = new SmallSystem()
-            .Program(
+            .AddProgram(
                 "Mail",
                 Bus(broker, "x.AddConsumer<Mailer>();"),
                 "",
                 $$"""record {{taken}}; class Mailer : IConsumer<{{taken}}> { public Task Consume(ConsumeContext<{{taken}}> c) => Task.CompletedTask; }""",
                 "MassTransit.RabbitMQ@8.2.0"
             )
-            .Imports("Mail", "MassTransit")
+            .AddUsings("Mail", "MassTransit")
             .Deploy("mail", 2);
-        using var company = new Company()
-            .With("desk", sender)
-            .With("mail", consumer)
-            .With("bus", One("rabbit", image: "rabbitmq:4").Deploy("hare", 1, image: "rabbitmq:4"));
+        using var company = new RepositorySet()
+            .AddRepository("desk", sender)
+            .AddRepository("mail", consumer)
+            .AddRepository("bus", CreateSingleInstance("rabbit", image: "rabbitmq:4").Deploy("hare", 1, image: "rabbitmq:4"));
 
         Assert.Contains(
             $"mail: bus/{broker}{(needsSender ? ", desk" : "")}\n",
-            Company.Stops(await company.MergeAsync()) + "\n",
+            RepositorySet.DescribeSinglePoints(await company.MergeAsync()) + "\n",
             StringComparison.Ordinal
         );
     }
@@ -533,31 +577,34 @@ public sealed class MergeTests
     [InlineData("consumesApis: [cash]", "desk: pay/till?")]
     [InlineData("dependsOn: ['component:default/till']", "desk: pay/till?")]
     [InlineData("consumesApis: [other/cash]", "desk:\npay/till: pay/till")]
-    public async Task What_a_catalog_says_that_one_uses_it_perhaps_needs(string uses, string stops)
+    public async Task A_dependency_declared_in_a_catalog_is_a_possible_dependency(string uses, string stops)
     {
         static string Entity(string name, string spec) =>
             $"apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: {{ name: {name} }}\nspec: {{ {spec} }}";
-        using var company = new Company()
-            .With("desk", new SmallSystem().Deploy("desk", 2).File("catalog-info.yaml", Entity("desk", uses)))
-            .With("pay", One("till").File("catalog-info.yaml", Entity("till", "providesApis: [cash]")));
+        using var company = new RepositorySet()
+            .AddRepository("desk", new SmallSystem().Deploy("desk", 2).AddFile("catalog-info.yaml", Entity("desk", uses)))
+            .AddRepository(
+                "pay",
+                CreateSingleInstance("till").AddFile("catalog-info.yaml", Entity("till", "providesApis: [cash]"))
+            );
 
-        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+        Assert.Equal(stops, RepositorySet.DescribeSinglePoints(await company.MergeAsync()));
     }
 
     [Theory]
     [InlineData("http://till", false)]
     [InlineData("http://other", true)]
-    public async Task What_the_owners_of_a_repository_have_accepted_holds_only_while_it_stops_nothing_of_others(
+    public async Task A_risk_accepted_in_a_repository_applies_only_while_it_affects_no_other_repository(
         string address,
         bool isAccepted
     )
     {
-        var pay = Ingress(One("till"), "till", "/")
-            .File(
+        var pay = AddIngress(CreateSingleInstance("till"), "till", "/")
+            .AddFile(
                 ".spof/risks.yml",
                 "- { rule: SPOF7001, node: 'k8s:default/Deployment/till', owner: ann, reason: moves soon, until: 2027-03-01 }"
             );
-        using var company = new Company().With("desk", BareDesk(address)).With("pay", pay);
+        using var company = new RepositorySet().AddRepository("desk", CreateDeskWithoutCode(address)).AddRepository("pay", pay);
 
         var merged = await company.MergeAsync();
 
@@ -569,15 +616,15 @@ public sealed class MergeTests
     }
 
     [Fact]
-    public async Task What_stops_other_repositories_is_accepted_for_the_whole_system_and_is_not_stale_where_it_is_not_asked_about()
+    public async Task A_cross_repository_risk_is_accepted_system_wide_and_is_not_stale_where_it_is_not_analyzed()
     {
-        using var company = new Company()
-            .With("desk", BareDesk("http://till"))
-            .With("pay", One("till"))
-            .With("mail", One("mail"));
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDeskWithoutCode("http://till"))
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("mail", CreateSingleInstance("mail"));
         await company.MergeAsync();
 
-        var (code, _, error) = await Shop.RunAsync(
+        var (code, _, error) = await ShopFixture.RunAsync(
             "risk",
             "accept",
             "pay/till",
@@ -592,29 +639,29 @@ public sealed class MergeTests
             "--until",
             "2027-03-01",
             "--now",
-            Company.Today
+            RepositorySet.Today
         );
 
         Assert.True(code == 0, error);
         Assert.Equal(["pay/till"], (await company.MergeAsync()).Findings.Where(f => f.IsAccepted).Select(f => f.NodeName));
         Assert.Empty(
-            (await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.FragmentOf("mail")]))
+            (await company.MergeAsync([.. await company.CreateFragmentsAsync(), "--changed", company.GetFragmentPath("mail")]))
                 .System.Remarks.Where(r => r.IsStale)
                 .Select(r => r.Text)
         );
     }
 
     [Fact]
-    public async Task A_broken_fragment_is_a_repository_that_was_not_read_and_weighs_as_much_as_another()
+    public async Task A_broken_fragment_counts_as_an_unread_repository_with_the_same_weight_as_the_others()
     {
-        using var company = new Company()
-            .With("desk", BareDesk("http://till"))
-            .With("pay", One("till"))
-            .With("mail", One("mail"));
-        var all = await company.FragmentsAsync();
+        using var company = new RepositorySet()
+            .AddRepository("desk", CreateDeskWithoutCode("http://till"))
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("mail", CreateSingleInstance("mail"));
+        var all = await company.CreateFragmentsAsync();
         Array.ForEach(all[1..], file => File.WriteAllBytes(file, File.ReadAllBytes(file)[..200]));
 
-        var (code, text, _) = await Shop.RunAsync(["merge", .. all, "--org", company.Folder["org.yml"]]);
+        var (code, text, _) = await ShopFixture.RunAsync(["merge", .. all, "--org", company.Folder["org.yml"]]);
 
         Assert.Equal(4, code);
         Assert.Contains("Not read: 2 of 3 repositories (mail, pay)", text, StringComparison.Ordinal);
@@ -633,14 +680,14 @@ public sealed class MergeTests
     )
     {
         const string Calls = "env: [{ name: TILL_URL, value: \"http://till\" }, { name: DB, value: \"postgres://books/books\" }]";
-        using var company = new Company()
-            .With("desk", new SmallSystem().Deploy("desk", 2, Calls).Deploy("books", 2))
-            .With("pay", new SmallSystem().Deploy("till", 2))
-            .With("mail", new SmallSystem().Deploy("mail", 2));
-        var all = await company.FragmentsAsync();
-        File.WriteAllBytes(company.FragmentOf(broken), File.ReadAllBytes(company.FragmentOf(broken))[..200]);
+        using var company = new RepositorySet()
+            .AddRepository("desk", new SmallSystem().Deploy("desk", 2, Calls).Deploy("books", 2))
+            .AddRepository("pay", new SmallSystem().Deploy("till", 2))
+            .AddRepository("mail", new SmallSystem().Deploy("mail", 2));
+        var all = await company.CreateFragmentsAsync();
+        File.WriteAllBytes(company.GetFragmentPath(broken), File.ReadAllBytes(company.GetFragmentPath(broken))[..200]);
 
-        var (code, text, error) = await Shop.RunAsync([
+        var (code, text, error) = await ShopFixture.RunAsync([
             "merge",
             .. all,
             .. isChange ? ["--changed", all[0]] : Array.Empty<string>(),
@@ -653,11 +700,11 @@ public sealed class MergeTests
     [Fact]
     public async Task The_sample_is_inconclusive_without_the_repository_of_its_database()
     {
-        using var folder = new TemporaryFolder().With("databases.spof.gz", "cut off");
-        var sample = Repository.Sample("Company");
+        using var folder = new TemporaryFolder().WithFile("databases.spof.gz", "cut off");
+        var sample = Repository.GetSamplePath("Company");
         foreach (var name in File.ReadAllLines(Path.Join(sample, "repos.txt")).Where(name => name != "databases"))
         {
-            await Shop.RunAsync(
+            await ShopFixture.RunAsync(
                 "fragment",
                 Path.Join(sample, name),
                 "--root",
@@ -667,7 +714,7 @@ public sealed class MergeTests
             );
         }
 
-        var (code, text, error) = await Shop.RunAsync("merge", folder.Root, "--org", Path.Join(sample, "org.yml"));
+        var (code, text, error) = await ShopFixture.RunAsync("merge", folder.Root, "--org", Path.Join(sample, "org.yml"));
 
         Assert.Equal(4, code);
         Assert.Contains("may provide 'ledger", error, StringComparison.Ordinal);
@@ -675,27 +722,36 @@ public sealed class MergeTests
     }
 
     [Fact]
-    public async Task Two_different_fragments_of_one_name_are_refused()
+    public async Task Two_different_fragments_with_the_same_name_are_rejected()
     {
-        using var company = new Company().With("pay", One("till")).With("other", One("audit"));
-        await Shop.RunAsync("fragment", company.Folder["repos/other"], "--name", "pay", "-o", company.FragmentOf("other"));
+        using var company = new RepositorySet()
+            .AddRepository("pay", CreateSingleInstance("till"))
+            .AddRepository("other", CreateSingleInstance("audit"));
+        await ShopFixture.RunAsync(
+            "fragment",
+            company.Folder["repos/other"],
+            "--name",
+            "pay",
+            "-o",
+            company.GetFragmentPath("other")
+        );
 
-        var (code, _, error) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
+        var (code, _, error) = await ShopFixture.RunAsync(["merge", .. await company.CreateFragmentsAsync()]);
 
         Assert.Equal(2, code);
         Assert.Contains("Two different fragments are named 'pay'", error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_fragment_holds_no_secret_and_the_same_files_elsewhere_give_the_same_bytes()
+    public async Task A_fragment_contains_no_secret_and_is_identical_for_the_same_files_in_another_folder()
     {
         static SmallSystem Secretive() =>
-            Desk("https://ann:hunter2secret@till.acme.com/pay?key=hunter2secret")
-                .File("Desk/appsettings.json", """{ "Mail": { "Password": "hunter2secret", "Note": "hunter2secret" } }""");
-        using Company one = new Company().With("desk", Secretive()),
-            other = new Company().With("desk", Secretive());
+            CreateDesk("https://ann:hunter2secret@till.acme.com/pay?key=hunter2secret")
+                .AddFile("Desk/appsettings.json", """{ "Mail": { "Password": "hunter2secret", "Note": "hunter2secret" } }""");
+        using RepositorySet one = new RepositorySet().AddRepository("desk", Secretive()),
+            other = new RepositorySet().AddRepository("desk", Secretive());
 
-        var bytes = await File.ReadAllBytesAsync((await one.FragmentsAsync())[0], TestContext.Current.CancellationToken);
+        var bytes = await File.ReadAllBytesAsync((await one.CreateFragmentsAsync())[0], TestContext.Current.CancellationToken);
 
         using var text = new StreamReader(new GZipStream(new MemoryStream(bytes), CompressionMode.Decompress));
         var content = await text.ReadToEndAsync(TestContext.Current.CancellationToken);
@@ -703,7 +759,7 @@ public sealed class MergeTests
         Assert.DoesNotContain("hunter2", content, StringComparison.Ordinal);
         Assert.Equal(
             bytes,
-            await File.ReadAllBytesAsync((await other.FragmentsAsync())[0], TestContext.Current.CancellationToken)
+            await File.ReadAllBytesAsync((await other.CreateFragmentsAsync())[0], TestContext.Current.CancellationToken)
         );
     }
 
@@ -711,15 +767,15 @@ public sealed class MergeTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public async Task Any_order_and_any_grouping_gives_the_same_bytes(int seed)
+    public async Task The_merge_output_is_identical_for_any_order_and_grouping(int seed)
     {
         var random = new Random(seed);
-        using var company = Tangle(random, out _, withNamesakes: true);
-        var expected = await company.ResultAsync();
+        using var company = CreateRandomRepositories(random, out _, withNamesakes: true);
+        var expected = await company.MergeToBytesAsync();
         for (var round = 0; round < 4; round++)
         {
-            // Groups of groups, and one fragment twice.
-            List<string> parts = [.. await company.FragmentsAsync()];
+            // Merges nested groups, with one fragment included twice.
+            List<string> parts = [.. await company.CreateFragmentsAsync()];
             parts.Add(parts[random.Next(parts.Count)]);
             while (parts.Count > round + 1)
             {
@@ -728,28 +784,32 @@ public sealed class MergeTests
                     Math.Min(parts.Count, random.Next(2, 5)),
                     company.Folder[$"{round}-{parts.Count}.spof.gz"]
                 );
-                Assert.Equal(0, (await Shop.RunAsync(["merge", .. parts[..taken], "--bundle", bundle])).Code);
+                Assert.Equal(0, (await ShopFixture.RunAsync(["merge", .. parts[..taken], "--bundle", bundle])).Code);
                 parts = [.. parts[taken..], bundle];
             }
 
-            Assert.Equal(expected, await company.ResultAsync([.. parts]));
+            Assert.Equal(expected, await company.MergeToBytesAsync([.. parts]));
         }
     }
 
-    /// <summary>The scan of all files as one repository is the judge.</summary>
+    /// <summary>The reference result is a scan of all files as one repository.</summary>
     [Theory]
     [InlineData(4)]
     [InlineData(5)]
     [InlineData(6)]
     [InlineData(7)]
-    public async Task A_system_in_many_repositories_stops_as_it_does_in_one(int seed)
+    public async Task A_system_has_the_same_failures_in_many_repositories_as_in_one(int seed)
     {
-        using var company = Tangle(new Random(seed), out var whole, withNamesakes: false);
+        using var company = CreateRandomRepositories(new Random(seed), out var whole, withNamesakes: false);
 
-        var merged = System.Text.RegularExpressions.Regex.Replace(Company.Stops(await company.MergeAsync()), @"r\d+/", "");
+        var merged = System.Text.RegularExpressions.Regex.Replace(
+            RepositorySet.DescribeSinglePoints(await company.MergeAsync()),
+            @"r\d+/",
+            ""
+        );
 
-        var expected = Company
-            .Stops(await whole.ScanAsync())
+        var expected = RepositorySet
+            .DescribeSinglePoints(await whole.ScanAsync())
             .Split('\n')
             .Single(line => line.StartsWith("desk:", StringComparison.Ordinal));
         Assert.Contains(',', expected);
@@ -762,22 +822,26 @@ public sealed class MergeTests
     [Theory]
     [InlineData(8)]
     [InlineData(9)]
-    public async Task A_changed_fragment_gets_the_answers_of_a_whole_merge_for_every_entry_point_that_it_changes(int seed)
+    public async Task Merging_a_changed_fragment_matches_a_full_merge_for_every_affected_entry_point(int seed)
     {
-        using var company = Tangle(new Random(seed), out _, withNamesakes: false).With("apart", One("apart"));
-        var before = Company.Stops(await company.MergeAsync()).Split('\n');
+        using var company = CreateRandomRepositories(new Random(seed), out _, withNamesakes: false)
+            .AddRepository("apart", CreateSingleInstance("apart"));
+        var before = RepositorySet.DescribeSinglePoints(await company.MergeAsync()).Split('\n');
         foreach (var name in new[] { "r1", "r3", "r5" })
         {
-            // It no longer provides what it did.
-            One("new" + name).WriteTo(company.Folder, "new/" + name);
+            // The fragment no longer provides its previous names.
+            CreateSingleInstance("new" + name).WriteTo(company.Folder, "new/" + name);
             var file = company.Folder[$"new/{name}.spof.gz"];
-            await Shop.RunAsync("fragment", company.Folder["new/" + name], "-o", file);
-            var all = await company.FragmentsAsync();
+            await ShopFixture.RunAsync("fragment", company.Folder["new/" + name], "-o", file);
+            var all = await company.CreateFragmentsAsync();
 
-            var around = Company.Stops(await company.MergeAsync([.. all, "--changed", file])).Split('\n').ToHashSet();
+            var around = RepositorySet
+                .DescribeSinglePoints(await company.MergeAsync([.. all, "--changed", file]))
+                .Split('\n')
+                .ToHashSet();
 
-            var after = Company
-                .Stops(await company.MergeAsync([.. all.Except([company.FragmentOf(name)]), file]))
+            var after = RepositorySet
+                .DescribeSinglePoints(await company.MergeAsync([.. all.Except([company.GetFragmentPath(name)]), file]))
                 .Split('\n')
                 .ToHashSet();
             Assert.Subset(after, around);
@@ -786,8 +850,8 @@ public sealed class MergeTests
         }
     }
 
-    /// <summary>Services that each call a service and a database further down, spread over six repositories.</summary>
-    private static Company Tangle(Random random, out SmallSystem whole, bool withNamesakes)
+    /// <summary>Creates services in six repositories. Each service calls a downstream service and database.</summary>
+    private static RepositorySet CreateRandomRepositories(Random random, out SmallSystem whole, bool withNamesakes)
     {
         const int Services = 8;
         var repositories = Enumerable.Range(0, 6).Select(_ => new SmallSystem()).ToArray();
@@ -820,6 +884,6 @@ public sealed class MergeTests
             );
         }
 
-        return repositories.Index().Aggregate(new Company(), (company, r) => company.With($"r{r.Index}", r.Item));
+        return repositories.Index().Aggregate(new RepositorySet(), (company, r) => company.AddRepository($"r{r.Index}", r.Item));
     }
 }

@@ -4,7 +4,7 @@ using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Fleets;
 
-/// <summary>Who answers for a file: whom spof.yml names, else Backstage, else CODEOWNERS.</summary>
+/// <summary>Tests file ownership, which comes from spof.yml, then Backstage, then CODEOWNERS.</summary>
 public sealed class OwnerTests
 {
     [Theory]
@@ -21,15 +21,15 @@ public sealed class OwnerTests
     [InlineData("[Operations][2] @sre\n/deploy/\nmy\\ app/ @ann", "deploy/a.yaml", "@sre")]
     [InlineData("[Operations][2] @sre\n/deploy/\nmy\\ app/ @ann", "my app/a.cs", "@ann")]
     [InlineData("# * @all", "a.cs", null)]
-    public void The_last_pattern_of_CODEOWNERS_that_fits_names_the_owners(string text, string path, string? owners) =>
-        Assert.Equal(owners, new CodeOwners(text).OwnersOf(path));
+    public void The_last_matching_CODEOWNERS_pattern_determines_the_owners(string text, string path, string? owners) =>
+        Assert.Equal(owners, new CodeOwners(text).GetOwners(path));
 
     [Theory]
     [InlineData("owner: board", "desk: shop, audit: law", "board", "board")]
     [InlineData("", "desk: shop", "shop", "shop")]
     [InlineData("", "desk: shop, other: law", "shop", "@ops")]
     [InlineData("", "", "@all", "@ops")]
-    public async Task What_is_said_more_directly_wins(string settings, string entities, string ofDesk, string ofAudit)
+    public async Task The_more_specific_source_of_ownership_wins(string settings, string entities, string ofDesk, string ofAudit)
     {
         var catalog = entities
             .Split(", ", StringSplitOptions.RemoveEmptyEntries)
@@ -37,22 +37,22 @@ public sealed class OwnerTests
             .Select(e =>
                 $"apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: {{ name: {e[0]} }}\nspec: {{ owner: {e[1]} }}\n"
             );
-        using var company = new Company().With(
+        using var company = new RepositorySet().AddRepository(
             "shop",
             new SmallSystem()
                 .Deploy("desk", 1)
                 .Deploy("audit", 1)
-                .File("spof.yml", settings)
-                .File("catalog-info.yaml", string.Join("---\n", catalog))
-                .File(".github/CODEOWNERS", "* @all\naudit.yaml @ops")
-                .File("docs/CODEOWNERS", "* @nobody")
+                .AddFile("spof.yml", settings)
+                .AddFile("catalog-info.yaml", string.Join("---\n", catalog))
+                .AddFile(".github/CODEOWNERS", "* @all\naudit.yaml @ops")
+                .AddFile("docs/CODEOWNERS", "* @nobody")
         );
 
         var system = (await company.MergeAsync()).System;
 
         Assert.Equal(
             [("shop", ofAudit), ("shop", ofDesk)],
-            system.Targets[0].Components.Select(new Ownership(system).OfComponent).Select(whose => whose!.Value)
+            system.Targets[0].Components.Select(new OwnershipResolver(system).FindByComponent).Select(whose => whose!.Value)
         );
     }
 }

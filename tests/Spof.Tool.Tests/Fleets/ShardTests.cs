@@ -2,7 +2,7 @@ using Spof.Tool.Fleets;
 
 namespace Spof.Tool.Tests.Fleets;
 
-/// <summary>Workers that never talk to each other take each repository once.</summary>
+/// <summary>Verifies that independent workers scan each repository exactly once.</summary>
 public sealed class ShardTests
 {
     private static Shard Parse(string text, string variables, int? count) =>
@@ -16,8 +16,13 @@ public sealed class ShardTests
     [InlineData("auto", "SYSTEM_JOBPOSITIONINPHASE=2 SYSTEM_TOTALJOBSINPHASE=5", null, 2, 5)]
     [InlineData("auto", "JOB_COMPLETION_INDEX=0", 6, 1, 6)]
     [InlineData("auto", "AWS_BATCH_JOB_ARRAY_INDEX=5", 6, 6, 6)]
-    public void Each_engine_says_which_shard_this_is(string text, string variables, int? count, int number, int of) =>
-        Assert.Equal(new(number, of), Parse(text, variables, count));
+    public void The_shard_index_is_read_from_the_variables_of_each_scheduler(
+        string text,
+        string variables,
+        int? count,
+        int number,
+        int of
+    ) => Assert.Equal(new(number, of), Parse(text, variables, count));
 
     [Theory]
     [InlineData("auto", "", 4)]
@@ -28,11 +33,11 @@ public sealed class ShardTests
     [InlineData("0/4", "", null)]
     [InlineData("5/4", "", null)]
     [InlineData("2", "", 4)]
-    public void A_shard_that_is_not_certain_is_refused(string text, string variables, int? count) =>
+    public void An_ambiguous_shard_is_rejected(string text, string variables, int? count) =>
         Assert.Throws<UserError>(() => Parse(text, variables, count));
 
     [Fact]
-    public void All_shards_take_each_repository_once_and_about_the_same_size_whatever_the_order_of_the_list()
+    public void Shards_cover_each_repository_once_and_are_balanced_regardless_of_list_order()
     {
         var random = new Random(1);
         var all = Enumerable
@@ -40,7 +45,10 @@ public sealed class ShardTests
             .Select(i => new ListedRepository($"r{i}", "", random.Next(1, 4) == 1 ? random.Next(1, 1000) : 1))
             .ToArray();
 
-        var parts = Enumerable.Range(1, 7).Select(number => new Shard(number, 7).PartOf(all.Shuffle()).ToArray()).ToArray();
+        var parts = Enumerable
+            .Range(1, 7)
+            .Select(number => new Shard(number, 7).SelectRepositories(all.Shuffle()).ToArray())
+            .ToArray();
 
         Assert.Equal(all.Select(r => r.Name).Order(), parts.SelectMany(p => p).Select(r => r.Name).Order());
         Assert.InRange(parts.Max(p => p.Sum(r => r.Size)), 0, all.Sum(r => r.Size) / 7 * 1.02);

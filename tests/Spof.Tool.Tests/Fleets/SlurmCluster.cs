@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Spof.Tool.Tests.Fleets;
 
 /// <summary>
-/// A real Slurm with the nodes n1 and n2, one core each. Every daemon has its own processes and mounts, as on a machine of its own: all that it has started dies with it, and
-/// a node has its own small disk for temporary files.
+/// Runs a real Slurm cluster with the single-core nodes n1 and n2. Each daemon has its own process and mount namespaces, as on a
+/// separate machine: its child processes exit with it, and each node has its own small disk for temporary files.
 /// </summary>
 internal sealed class SlurmCluster : IDisposable
 {
@@ -13,24 +13,25 @@ internal sealed class SlurmCluster : IDisposable
     private readonly TemporaryFolder _folder = new();
     private readonly Dictionary<string, Daemon> _daemons = [];
 
-    /// <summary>What a client needs to find it, and a job to find the disk of its node.</summary>
+    /// <summary>The environment variables that let a client find the cluster and a job find the disk of its node.</summary>
     public (string Name, string Value)[] Variables => [("SLURM_CONF", _folder["slurm.conf"]), ("TMPDIR", _folder["disk"])];
 
-    /// <summary>Skips the test where it cannot run.</summary>
+    /// <summary>Starts the cluster. Skips the test if the cluster cannot run.</summary>
     public async Task StartAsync()
     {
-        Programs.Require("slurmctld", "slurmd", "sbatch", "munged", "setpriv");
+        ExternalPrograms.Require("slurmctld", "slurmd", "sbatch", "munged", "setpriv");
         Directory.CreateDirectory(_folder["disk"]);
         Assert.SkipUnless(
-            (await Programs.RunAsync(_folder.Root, [.. Machine, "mount", "-t", "tmpfs", "disk", "disk"])).Code == 0,
+            (await ExternalPrograms.RunAsync(_folder.Root, [.. Machine, "mount", "-t", "tmpfs", "disk", "disk"])).Code == 0,
             "The nodes of Slurm need root, with the right to make namespaces and to mount."
         );
 
-        // Short waits: as it comes, Slurm gives a silent node five minutes, and holds a job that it has requeued for two more.
-        var ports = Daemon.FreePorts(3);
+        // Shortens the timeouts. By default, Slurm waits five minutes for an unresponsive node and holds a requeued job for two
+        // more.
+        var ports = Daemon.GetFreePorts(3);
         _folder
-            .With("munge.key", RandomNumberGenerator.GetHexString(64))
-            .With(
+            .WithFile("munge.key", RandomNumberGenerator.GetHexString(64))
+            .WithFile(
                 "slurm.conf",
                 $"""
                 ClusterName=spof
@@ -67,11 +68,11 @@ internal sealed class SlurmCluster : IDisposable
             "--seed-file",
             _folder["munge.seed"]
         );
-        await UntilAsync(() => Task.FromResult(File.Exists(_folder["munge.socket"])));
+        await WaitUntilAsync(() => Task.FromResult(File.Exists(_folder["munge.socket"])));
         Start("slurmctld", "slurmctld", "-D");
         foreach (var node in new[] { "n1", "n2" })
         {
-            // Its jobs are root, but may not read what nobody may.
+            // Jobs run as root, but must not be able to read files that have no read permission.
             Start(
                 node,
                 "sh",
@@ -80,25 +81,25 @@ internal sealed class SlurmCluster : IDisposable
             );
         }
 
-        await UntilAsync(async () => await AskAsync("sinfo", "--states=idle", "--format=%D") == "2");
+        await WaitUntilAsync(async () => await QueryAsync("sinfo", "--states=idle", "--format=%D") == "2");
 
         void Start(string name, params string[] command) =>
             _daemons[name] = new(_folder[name + ".log"], command, [.. Variables.Select(v => $"{v.Name}={v.Value}"), .. Machine]);
     }
 
-    /// <summary>Without warning, and without telling the controller.</summary>
+    /// <summary>Kills a node abruptly, without notifying the controller.</summary>
     public void Kill(string node) => _daemons[node].Kill();
 
-    public string DiskOf(string node) => $"/proc/{_daemons[node].Id}/root{_folder["disk"]}";
+    public string GetDiskPath(string node) => $"/proc/{_daemons[node].Id}/root{_folder["disk"]}";
 
-    public Task UntilAsync(Func<Task<bool>> isReached) => Daemon.UntilAsync(isReached, _folder.Root);
+    public Task WaitUntilAsync(Func<Task<bool>> isReached) => Daemon.WaitUntilAsync(isReached, _folder.Root);
 
-    /// <summary>Waits until no job is left to run.</summary>
-    /// <returns>How those of this name have ended, the oldest first.</returns>
-    public async Task<string[]> EndsOfAsync(string job)
+    /// <summary>Waits until all jobs have finished.</summary>
+    /// <returns>The final states of the jobs with this name, oldest first.</returns>
+    public async Task<string[]> WaitForJobStatesAsync(string job)
     {
-        await UntilAsync(async () => await AskAsync("squeue", "--states=pending,running,completing") == "");
-        return (await AskAsync("squeue", "--states=all", "--name=" + job, "--sort=i", "--format=%T"))!.Split('\n');
+        await WaitUntilAsync(async () => await QueryAsync("squeue", "--states=pending,running,completing") == "");
+        return (await QueryAsync("squeue", "--states=all", "--name=" + job, "--sort=i", "--format=%T"))!.Split('\n');
     }
 
     public void Dispose()
@@ -111,7 +112,9 @@ internal sealed class SlurmCluster : IDisposable
         _folder.Dispose();
     }
 
-    /// <summary>Null where the controller does not answer.</summary>
-    private async Task<string?> AskAsync(params string[] command) =>
-        await Programs.RunAsync(_folder.Root, [.. command, "--noheader"], Variables) is (0, var answer, _) ? answer.Trim() : null;
+    /// <summary>Returns null if the controller does not respond.</summary>
+    private async Task<string?> QueryAsync(params string[] command) =>
+        await ExternalPrograms.RunAsync(_folder.Root, [.. command, "--noheader"], Variables) is (0, var answer, _)
+            ? answer.Trim()
+            : null;
 }

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Programs with the app host that deploys them.</summary>
+/// <summary>Tests programs together with the AppHost that deploys them.</summary>
 public sealed class AspireSystemTests
 {
     private const string Hot = """desk.WithReference(b.AddRedis("hot"));""";
@@ -23,15 +23,15 @@ public sealed class AspireSystemTests
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/health", "hot")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/alive", "")]
     [InlineData("""builder.AddRedisOutputCache("hot", s => s.DisableHealthChecks = true);""", "() => 1", "/health", "")]
-    public async Task An_integration_joins_by_name_and_brings_a_health_check(
+    public async Task An_integration_is_linked_by_name_and_adds_a_health_check(
         string setup,
         string handler,
         string probe,
         string points
     )
     {
-        var system = Host(Hot + (probe == "" ? "" : $"""desk.WithHttpProbe(ProbeType.Readiness, "{probe}");"""))
-            .Program(
+        var system = CreateAppHost(Hot + (probe == "" ? "" : $"""desk.WithHttpProbe(ProbeType.Readiness, "{probe}");"""))
+            .AddProgram(
                 "desk",
                 setup,
                 $$"""
@@ -44,7 +44,7 @@ public sealed class AspireSystemTests
                 "Aspire.StackExchange.Redis.OutputCaching"
             );
 
-        Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
+        Assert.Equal(points, string.Join(' ', (await system.GetSinglePointsAsync()).Select(f => f.NodeName)));
     }
 
     [Theory]
@@ -68,13 +68,15 @@ public sealed class AspireSystemTests
         string needs
     )
     {
-        var scan = await Host($"""desk.WithReference(b.Add{resource}("one")).WithHttpProbe(ProbeType.Liveness, "/health");""")
-            .Imports("desk", client == "ChatClient" ? ["OpenAI.Chat"] : [])
-            .File(
+        var scan = await CreateAppHost(
+                $"""desk.WithReference(b.Add{resource}("one")).WithHttpProbe(ProbeType.Liveness, "/health");"""
+            )
+            .AddUsings("desk", client == "ChatClient" ? ["OpenAI.Chat"] : [])
+            .AddFile(
                 "desk/appsettings.json",
                 """{ "Aspire": { "Azure": { "Search": { "Documents": { "ClientOptions": { "Retry": { "MaxRetries": 1 } } } } } } }"""
             )
-            .Program(
+            .AddProgram(
                 "desk",
                 $"""builder.{method}("one");""",
                 $"""app.MapGet("/use", ({client} c) => c.SendAsync()); app.MapGet("/idle", () => 1); app.MapHealthChecks("/health");""",
@@ -89,7 +91,7 @@ public sealed class AspireSystemTests
             string.Join(
                 ", ",
                 target
-                    .Dependencies.Where(d => d is { Targets: ["aspire:one"], Strength: Strength.Hard })
+                    .Dependencies.Where(d => d is { Targets: ["aspire:one"], Strength: DependencyStrength.Hard })
                     .Select(d => d.Weakness is null ? $"{d.From.Split(' ')[^1]} {d.Client!.Retries}" : "probe")
                     .Order(StringComparer.Ordinal)
             )
@@ -117,8 +119,8 @@ public sealed class AspireSystemTests
         string needs
     )
     {
-        var scan = await Host($"""desk.WithReference(b.Add{resource}("one"));""")
-            .Program("desk", setup, """app.MapGet("/", () => 1);""", "", package)
+        var scan = await CreateAppHost($"""desk.WithReference(b.Add{resource}("one"));""")
+            .AddProgram("desk", setup, """app.MapGet("/", () => 1);""", "", package)
             .ScanAsync();
 
         Assert.Equal(
@@ -126,7 +128,9 @@ public sealed class AspireSystemTests
             string.Join(
                 ", ",
                 scan.System.Targets[0]
-                    .Dependencies.Where(d => d is { Targets: ["aspire:one"], Code.IsEmpty: false, Strength: not Strength.Soft })
+                    .Dependencies.Where(d =>
+                        d is { Targets: ["aspire:one"], CodeDependencyIds.IsEmpty: false, Strength: not DependencyStrength.Soft }
+                    )
                     .Select(d => $"{d.Phase} {d.Strength}")
             )
         );
@@ -136,18 +140,18 @@ public sealed class AspireSystemTests
     public async Task The_programs_that_an_app_host_starts_do_not_run_in_one_process()
     {
         var scan = await new SmallSystem()
-            .File(
+            .AddFile(
                 "host/host.csproj",
                 """
                 <Project Sdk="Aspire.AppHost.Sdk/13.6.5"><ItemGroup><ProjectReference Include="../desk/desk.csproj" /><ProjectReference Include="../blog/blog.csproj" /></ItemGroup></Project>
                 """
             )
-            .File(
+            .AddFile(
                 "host/AppHost.cs",
                 """var b = DistributedApplication.CreateBuilder(args); b.AddProject<Projects.desk>("desk");"""
             )
-            .Program("desk", """builder.AddMilvusClient("one");""", "", "", "Aspire.Milvus.Client")
-            .Program("blog", "", """app.MapGet("/", (MilvusClient c) => 1);""")
+            .AddProgram("desk", """builder.AddMilvusClient("one");""", "", "", "Aspire.Milvus.Client")
+            .AddProgram("blog", "", """app.MapGet("/", (MilvusClient c) => 1);""")
             .ScanAsync();
 
         Assert.NotEmpty(scan.System.Projects.Single(p => p.AssemblyName == "desk").Dependencies.Single().Unknowns);
@@ -158,8 +162,8 @@ public sealed class AspireSystemTests
     [InlineData(", s => s.DisableRetry = true", false)]
     public async Task A_context_retries_unless_that_is_switched_off(string settings, bool retries)
     {
-        var scan = await Host("""desk.WithReference(b.AddPostgres("pg").AddDatabase("loans"));""")
-            .Program(
+        var scan = await CreateAppHost("""desk.WithReference(b.AddPostgres("pg").AddDatabase("loans"));""")
+            .AddProgram(
                 "desk",
                 $"""builder.AddNpgsqlDbContext<Loans>("loans"{settings});""",
                 """app.MapGet("/", (Loans db) => db.SaveChanges());""",
@@ -184,24 +188,24 @@ public sealed class AspireSystemTests
         "'DisableHealthChecks': true",
         "pg 6 30, probe"
     )]
-    public async Task A_context_has_the_retries_limit_and_check_that_its_settings_leave_it(
+    public async Task A_context_has_the_retries_timeout_and_health_check_that_its_settings_enable(
         string setup,
         string settings,
         string needs
     )
     {
-        var scan = await Host(
+        var scan = await CreateAppHost(
                 """desk.WithReference(b.AddPostgres("pg").AddDatabase("loans")).WithHttpProbe(ProbeType.Liveness, "/health");"""
             )
-            .Imports("desk", "Microsoft.EntityFrameworkCore")
-            .File(
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore")
+            .AddFile(
                 "desk/appsettings.json",
                 $$"""{ 'Aspire': { 'Npgsql': { 'EntityFrameworkCore': { 'PostgreSQL': { {{settings}} } } } } }""".Replace(
                     '\'',
                     '"'
                 )
             )
-            .Program(
+            .AddProgram(
                 "desk",
                 setup,
                 """app.MapGet("/", (Loans db) => db.SaveChanges()); app.MapHealthChecks("/health");""",
@@ -227,10 +231,10 @@ public sealed class AspireSystemTests
     [InlineData("""builder.Configuration["services:other:https:0"]""", false)]
     [InlineData("""$"{(args.Length > 0 ? "https" : "http")}://stock" """, true)]
     [InlineData("""$"http://{(args.Length > 0 ? "stock" : "other")}" """, false)]
-    public async Task Each_endpoint_of_a_service_leads_to_it(string address, bool isLinked)
+    public async Task Each_endpoint_of_a_service_resolves_to_the_service(string address, bool isLinked)
     {
-        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""")
-            .Program(
+        var scan = await CreateAppHost("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""")
+            .AddProgram(
                 "desk",
                 $"""builder.Services.AddHttpClient("stock", c => c.BaseAddress = new({address}));""",
                 """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));"""
@@ -241,17 +245,17 @@ public sealed class AspireSystemTests
     }
 
     [Fact]
-    public async Task More_replicas_do_not_cure_the_one_machine_of_Compose() =>
+    public async Task More_replicas_do_not_fix_the_single_host_of_Compose() =>
         Assert.StartsWith(
             "Run the system on several hosts",
             (
-                await Host(
+                await CreateAppHost(
                         """
                         b.AddDockerComposeEnvironment("box"); desk.PublishAsDockerComposeService((_, s) => s.Deploy = new() { Replicas = 2 });
                         """
                     )
-                    .Program("desk", "", "")
-                    .FindingAsync("SPOF7003")
+                    .AddProgram("desk", "", "")
+                    .GetFindingAsync("SPOF7003")
             )!.Fix,
             StringComparison.Ordinal
         );
@@ -259,10 +263,10 @@ public sealed class AspireSystemTests
     [Theory]
     [InlineData("https+http://stock")]
     [InlineData("http://_admin.stock")]
-    public async Task A_name_of_service_discovery_is_a_link_and_the_defaults_count_for_its_client(string address)
+    public async Task A_service_discovery_name_is_linked_and_the_defaults_apply_to_its_client(string address)
     {
-        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""")
-            .Program(
+        var scan = await CreateAppHost("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""")
+            .AddProgram(
                 "desk",
                 $"""builder.AddServiceDefaults(); builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("{address}"));""",
                 """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""",
@@ -275,22 +279,26 @@ public sealed class AspireSystemTests
     }
 
     [Fact]
-    public async Task An_address_that_no_client_can_be_using_is_no_need()
+    public async Task An_address_that_no_client_can_use_is_not_a_dependency()
     {
-        var system = Host("""desk.WithEnvironment("ReturnUrl", b.AddProject<Projects.blog>("blog").GetEndpoint("http"));""")
-            .Program("desk", "", """app.MapGet("/", () => 1);""", "", "Acme.Absent")
-            .Program("blog", "", "");
+        var system = CreateAppHost(
+                """desk.WithEnvironment("ReturnUrl", b.AddProject<Projects.blog>("blog").GetEndpoint("http"));"""
+            )
+            .AddProgram("desk", "", """app.MapGet("/", () => 1);""", "", "Acme.Absent")
+            .AddProgram("blog", "", "");
 
-        Assert.Empty(await system.SinglePointsAsync());
+        Assert.Empty(await system.GetSinglePointsAsync());
     }
 
     [Theory]
     [InlineData("", false, TargetKind.Compose)]
     [InlineData("""b.AddKubernetesEnvironment("k8s");""", false, TargetKind.Aspire)]
     [InlineData("""b.AddKubernetesEnvironment("k8s");""", true, TargetKind.Kubernetes)]
-    public async Task One_form_of_the_system_is_judged(string code, bool hasCluster, TargetKind judged)
+    public async Task Only_one_deployment_form_of_the_system_is_analyzed(string code, bool hasCluster, TargetKind judged)
     {
-        var system = Host(code).Program("desk", "", "").File("compose.yaml", "services: { desk: { image: acme/desk } }");
+        var system = CreateAppHost(code)
+            .AddProgram("desk", "", "")
+            .AddFile("compose.yaml", "services: { desk: { image: acme/desk } }");
 
         Assert.Equal(
             judged,
@@ -305,7 +313,9 @@ public sealed class AspireSystemTests
     [Fact]
     public async Task Replicas_that_are_not_published_are_a_warning_at_their_line()
     {
-        var finding = await Host("""b.AddDockerComposeEnvironment("box");""").Program("desk", "", "").FindingAsync("SPOF6011");
+        var finding = await CreateAppHost("""b.AddDockerComposeEnvironment("box");""")
+            .AddProgram("desk", "", "")
+            .GetFindingAsync("SPOF6011");
 
         Assert.Equal((FindingLevel.Warning, 4), (finding!.Level, finding.Chain[0].At.Line));
         Assert.StartsWith(
@@ -324,16 +334,12 @@ public sealed class AspireSystemTests
     [InlineData("desk.PublishAsDockerFile();", null, true)]
     [InlineData("""if (b.ExecutionContext.IsPublishMode) { desk.WithEnvironment("Mode", "live"); }""", null, true)]
     [InlineData("""b.AddOurPlatform("live");""", null, true)]
-    public async Task An_app_host_that_nothing_publishes_gives_notes_and_no_verdict(
-        string code,
-        string? script,
-        bool isProduction
-    )
+    public async Task An_unpublished_AppHost_produces_notes_and_no_result(string code, string? script, bool isProduction)
     {
         var scan = await new SmallSystem()
-            .File("run.sh", script ?? "")
-            .Program("desk", "", """app.MapGet("/", () => 1);""")
-            .File(
+            .AddFile("run.sh", script ?? "")
+            .AddProgram("desk", "", """app.MapGet("/", () => 1);""")
+            .AddFile(
                 "apphost.cs",
                 $"""
                 #:sdk Aspire.AppHost.Sdk@13.6.5
@@ -348,7 +354,7 @@ public sealed class AspireSystemTests
             isProduction,
             scan.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "desk" }).Level > FindingLevel.Note
         );
-        Assert.Equal(isProduction, scan.Basis != AnswerBasis.CodeAlone);
+        Assert.Equal(isProduction, scan.Basis != AssessmentBasis.CodeAlone);
     }
 
     [Theory]
@@ -362,7 +368,7 @@ public sealed class AspireSystemTests
     )
     {
         var system = new SmallSystem()
-            .File(
+            .AddFile(
                 "apphost.cs",
                 $"""
                 {directive}
@@ -372,7 +378,7 @@ public sealed class AspireSystemTests
                 {Hot}
                 """
             )
-            .File(
+            .AddFile(
                 "desk.cs",
                 """
                 #:sdk Microsoft.NET.Sdk.Web
@@ -385,13 +391,13 @@ public sealed class AspireSystemTests
                 """
             );
 
-        var names = (await system.SinglePointsAsync()).Where(f => f.Level > FindingLevel.Note).Select(f => f.NodeName);
+        var names = (await system.GetSinglePointsAsync()).Where(f => f.Level > FindingLevel.Note).Select(f => f.NodeName);
 
         Assert.Equal(points, string.Join(' ', names));
     }
 
-    internal static SmallSystem Host(string code) =>
-        new SmallSystem().File(
+    internal static SmallSystem CreateAppHost(string code) =>
+        new SmallSystem().AddFile(
             "apphost.cs",
             $"""
             #:sdk Aspire.AppHost.Sdk@13.6.5

@@ -3,16 +3,16 @@ using static Spof.Tool.Tests.Joins.SmallSystem;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Queues and topics, the nodes that hold them, and those who send to them.</summary>
+/// <summary>Tests queues and topics, the nodes that host them, and their producers.</summary>
 public sealed class BrokerTests
 {
     private const string Quorum = """new Dictionary<string, object?> { ["x-queue-type"] = "quorum" }""";
 
-    private static SmallSystem Producer(string broker) =>
+    private static SmallSystem CreateProducer(string broker) =>
         new SmallSystem()
-            .Imports("desk", "Confluent.Kafka")
-            .Deploy("desk", 2, Variable("Kafka", broker + ":9092"))
-            .Program(
+            .AddUsings("desk", "Confluent.Kafka")
+            .Deploy("desk", 2, FormatVariable("Kafka", broker + ":9092"))
+            .AddProgram(
                 "desk",
                 """builder.Services.AddSingleton(new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = builder.Configuration["Kafka"] }).Build());""",
                 """app.MapPost("/", (IProducer<Null, string> producer) => producer.ProduceAsync("returns", new() { Value = "one" }));""",
@@ -20,7 +20,7 @@ public sealed class BrokerTests
                 "Confluent.Kafka"
             );
 
-    private static string Names(IEnumerable<Finding> findings) => string.Join(", ", findings.Select(f => f.NodeName));
+    private static string FormatNames(IEnumerable<Finding> findings) => string.Join(", ", findings.Select(f => f.NodeName));
 
     [Theory]
     [InlineData("null", "replicas: 3", "returns on post")]
@@ -32,13 +32,13 @@ public sealed class BrokerTests
         "returns on post"
     )]
     [InlineData("null", "replicas: 1", "post")]
-    public async Task A_classic_queue_goes_with_its_node(string arguments, string cluster, string points)
+    public async Task A_classic_queue_fails_with_its_node(string arguments, string cluster, string points)
     {
         var system = new SmallSystem()
-            .Imports("desk", "RabbitMQ.Client")
-            .Deploy("desk", 2, Variable("Post", "post"))
-            .Object("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", $"spec: {{ {cluster} }}")
-            .Program(
+            .AddUsings("desk", "RabbitMQ.Client")
+            .Deploy("desk", 2, FormatVariable("Post", "post"))
+            .AddObject("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", $"spec: {{ {cluster} }}")
+            .AddProgram(
                 "desk",
                 "",
                 $$"""
@@ -54,7 +54,7 @@ public sealed class BrokerTests
                 "",
                 "RabbitMQ.Client"
             );
-        Assert.Equal(points, Names(await system.SinglePointsAsync()));
+        Assert.Equal(points, FormatNames(await system.GetSinglePointsAsync()));
     }
 
     [Theory]
@@ -63,12 +63,22 @@ public sealed class BrokerTests
     [InlineData("returns", "replicas: 3, config: { min.insync.replicas: 3 }", "min.insync.replicas: 2", "returns on log")]
     [InlineData("returns", "replicas: 3", "min.insync.replicas: 2, default.replication.factor: 1", "")]
     [InlineData("others", "replicas: 1", "offsets.topic.replication.factor: 1", "")]
-    public async Task Copies_and_their_least_number_decide_for_a_topic(string name, string topic, string defaults, string points)
+    public async Task The_replication_factor_and_minimum_in_sync_replicas_determine_whether_a_topic_survives(
+        string name,
+        string topic,
+        string defaults,
+        string points
+    )
     {
-        var system = Producer("log-kafka-bootstrap")
-            .Object("kafka.strimzi.io/v1beta2", "Kafka", "log", $"spec: {{ kafka: {{ replicas: 3, config: {{ {defaults} }} }} }}")
-            .Object("kafka.strimzi.io/v1beta2", "KafkaTopic", name, $"spec: {{ {topic} }}", "strimzi.io/cluster: log");
-        Assert.Equal(points, Names(await system.SinglePointsAsync()));
+        var system = CreateProducer("log-kafka-bootstrap")
+            .AddObject(
+                "kafka.strimzi.io/v1beta2",
+                "Kafka",
+                "log",
+                $"spec: {{ kafka: {{ replicas: 3, config: {{ {defaults} }} }} }}"
+            )
+            .AddObject("kafka.strimzi.io/v1beta2", "KafkaTopic", name, $"spec: {{ {topic} }}", "strimzi.io/cluster: log");
+        Assert.Equal(points, FormatNames(await system.GetSinglePointsAsync()));
     }
 
     [Theory]
@@ -76,7 +86,7 @@ public sealed class BrokerTests
     [InlineData("DEFAULT_REPLICATION_FACTOR", "3", "")]
     [InlineData("AUTO_CREATE_TOPICS_ENABLE", "true", "returns on k")]
     [InlineData("AUTO_CREATE_TOPICS_ENABLE", "false", "")]
-    public async Task The_default_of_brokers_in_containers_holds_for_a_topic_that_nobody_declares(
+    public async Task An_undeclared_topic_uses_the_defaults_of_the_containerized_brokers(
         string setting,
         string value,
         string points
@@ -85,9 +95,9 @@ public sealed class BrokerTests
         var variables =
             $"env: [{{ name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '1@k1:9093,2@k2:9093,3@k3:9093' }}, {{ name: KAFKA_{setting}, value: '{value}' }}]";
         var found = await new[] { "k1", "k2", "k3" }
-            .Aggregate(Producer("k1:9092,k2"), (s, name) => s.Deploy(name, 1, variables, image: "apache/kafka:4"))
-            .SinglePointsAsync();
-        Assert.Equal(points, Names(found));
+            .Aggregate(CreateProducer("k1:9092,k2"), (s, name) => s.Deploy(name, 1, variables, image: "apache/kafka:4"))
+            .GetSinglePointsAsync();
+        Assert.Equal(points, FormatNames(found));
         Assert.All(found, f => Assert.Equal(FindingLevel.Warning, f.Level));
     }
 
@@ -96,15 +106,15 @@ public sealed class BrokerTests
     [InlineData("""consumer.Subscribe(settings["Topic"]);""", true)]
     [InlineData("""consumer.Subscribe("fines");""", false)]
     [InlineData("""consumer.Subscribe("returns"); consumer.Subscribe(settings["More"]);""", false)]
-    public async Task A_consumer_stops_with_the_only_sender_of_all_that_it_takes(string subscription, bool stops)
+    public async Task A_consumer_fails_with_the_only_producer_of_all_its_messages(string subscription, bool stops)
     {
-        var system = Producer("log")
-            .Deploy("desk", 1, Variable("Kafka", "log:9092"))
+        var system = CreateProducer("log")
+            .Deploy("desk", 1, FormatVariable("Kafka", "log:9092"))
             .Deploy("log", 1, image: "apache/kafka:4")
-            .File("shelver/appsettings.json", """{ "Topic": "returns" }""")
-            .Deploy("shelver", 2, Variable("Kafka", "log:9092"))
-            .Imports("shelver", "Confluent.Kafka")
-            .Program(
+            .AddFile("shelver/appsettings.json", """{ "Topic": "returns" }""")
+            .Deploy("shelver", 2, FormatVariable("Kafka", "log:9092"))
+            .AddUsings("shelver", "Confluent.Kafka")
+            .AddProgram(
                 "shelver",
                 "builder.Services.AddHostedService<Shelver>();",
                 "",
@@ -123,20 +133,20 @@ public sealed class BrokerTests
             );
         Assert.Equal(
             stops,
-            Assert.Single(await system.SinglePointsAsync(), f => f.NodeName == "desk").Stops.Contains("code:shelver")
+            Assert.Single(await system.GetSinglePointsAsync(), f => f.NodeName == "desk").Stops.Contains("code:shelver")
         );
     }
 
     [Theory]
     [InlineData("", "a queue on post")]
     [InlineData("queue.SetQuorumQueue();", null)]
-    public async Task Queues_of_no_stated_type_are_not_said_to_survive(string setting, string? doubted)
+    public async Task Queues_without_a_declared_type_are_not_reported_as_surviving(string setting, string? doubted)
     {
         var system = new SmallSystem()
-            .Imports("desk", "MassTransit")
-            .Deploy("desk", 2, Variable("Post", "amqp://post"))
-            .Object("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", "spec: { replicas: 3 }")
-            .Program(
+            .AddUsings("desk", "MassTransit")
+            .Deploy("desk", 2, FormatVariable("Post", "amqp://post"))
+            .AddObject("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", "spec: { replicas: 3 }")
+            .AddProgram(
                 "desk",
                 $$"""
                 builder.Services.AddMassTransit(bus => bus.UsingRabbitMq((_, rabbit) =>
@@ -149,29 +159,29 @@ public sealed class BrokerTests
                 "record Returned;",
                 "MassTransit.RabbitMQ"
             );
-        var found = await system.FindingAsync("SPOF7001");
-        Assert.Equal((doubted, Verdict.Possible), (found?.NodeName, found?.Verdict ?? Verdict.Possible));
+        var found = await system.GetFindingAsync("SPOF7001");
+        Assert.Equal((doubted, OutageCertainty.Possible), (found?.NodeName, found?.Verdict ?? OutageCertainty.Possible));
 
-        system.File(
+        system.AddFile(
             "desk/Shelver.cs",
             "class Shelver : IConsumer<Returned> { public Task Consume(ConsumeContext<Returned> message) => Task.CompletedTask; }"
         );
-        Assert.Equal(doubted ?? "", Names(await system.SinglePointsAsync()));
+        Assert.Equal(doubted ?? "", FormatNames(await system.GetSinglePointsAsync()));
     }
 
     [Theory]
     [InlineData("returns", 1, "returns on log")]
     [InlineData("returns", 3, "")]
-    public async Task A_topic_has_the_copies_that_the_code_makes_it_with(string name, int copies, string points)
+    public async Task A_topic_created_in_code_has_the_replication_factor_from_the_code(string name, int copies, string points)
     {
-        var system = Producer("log-kafka-bootstrap")
-            .Object(
+        var system = CreateProducer("log-kafka-bootstrap")
+            .AddObject(
                 "kafka.strimzi.io/v1beta2",
                 "Kafka",
                 "log",
                 "spec: { kafka: { replicas: 3, config: { default.replication.factor: " + (4 - copies) + " } } }"
             )
-            .File(
+            .AddFile(
                 "desk/Topics.cs",
                 $$"""
                 static class Topics
@@ -181,59 +191,59 @@ public sealed class BrokerTests
                 }
                 """
             );
-        Assert.Equal(points, Names(await system.SinglePointsAsync()));
+        Assert.Equal(points, FormatNames(await system.GetSinglePointsAsync()));
     }
 
     [Fact]
-    public async Task A_second_client_of_the_same_address_leaves_no_doubt()
+    public async Task A_second_client_with_the_same_address_adds_no_uncertainty()
     {
-        var system = Producer("log")
+        var system = CreateProducer("log")
             .Deploy("log", 1, image: "apache/kafka:4")
-            .File(
+            .AddFile(
                 "desk/Topics.cs",
                 """
                 class Topics(IConfiguration settings) { public object Admin() => new AdminClientBuilder(new AdminClientConfig { BootstrapServers = settings["Kafka"] }).Build(); }
                 """
             );
 
-        Assert.Equal("log", Names(await system.SinglePointsAsync()));
+        Assert.Equal("log", FormatNames(await system.GetSinglePointsAsync()));
     }
 
     [Fact]
-    public async Task The_only_broker_that_a_client_is_told_of_is_needed_to_start()
+    public async Task The_only_configured_bootstrap_broker_is_required_at_startup()
     {
-        var voters = Variable("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@k1:9093,2@k2:9093,3@k3:9093");
+        var voters = FormatVariable("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@k1:9093,2@k2:9093,3@k3:9093");
         var found = await new[] { "k1", "k2", "k3" }
-            .Aggregate(Producer("k1"), (s, name) => s.Deploy(name, 1, voters, image: "apache/kafka:4"))
-            .SinglePointsAsync();
+            .Aggregate(CreateProducer("k1"), (s, name) => s.Deploy(name, 1, voters, image: "apache/kafka:4"))
+            .GetSinglePointsAsync();
 
-        Assert.Equal(("k1", Mode.Start), (Assert.Single(found).NodeName, Assert.Single(found[0].Modes)));
+        Assert.Equal(("k1", OperationMode.Start), (Assert.Single(found).NodeName, Assert.Single(found[0].Modes)));
     }
 
     [Theory]
     [InlineData(1, "returns on k")]
     [InlineData(3, "")]
-    public async Task A_topic_has_the_copies_that_a_command_makes_it_with(int copies, string points)
+    public async Task A_topic_created_by_a_command_has_the_replication_factor_from_the_command(int copies, string points)
     {
-        var voters = Variable("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@k1:9093,2@k2:9093,3@k3:9093");
+        var voters = FormatVariable("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@k1:9093,2@k2:9093,3@k3:9093");
         var system = new[] { "k1", "k2", "k3" }
-            .Aggregate(Producer("k1:9092,k2"), (s, name) => s.Deploy(name, 1, voters, image: "apache/kafka:4"))
+            .Aggregate(CreateProducer("k1:9092,k2"), (s, name) => s.Deploy(name, 1, voters, image: "apache/kafka:4"))
             .Deploy("setup", 1, $"command: [sh, -c, 'kafka-topics.sh --create --topic returns --replication-factor {copies}']");
 
-        Assert.Equal(points, Names(await system.SinglePointsAsync()));
+        Assert.Equal(points, FormatNames(await system.GetSinglePointsAsync()));
     }
 
-    private static SmallSystem Publisher(string calls, string cluster = "") =>
+    private static SmallSystem CreatePublisher(string calls, string cluster = "") =>
         new SmallSystem()
-            .Imports("desk", "RabbitMQ.Client")
+            .AddUsings("desk", "RabbitMQ.Client")
             .Deploy("desk", 2)
-            .Object(
+            .AddObject(
                 "rabbitmq.com/v1beta1",
                 "RabbitmqCluster",
                 "post",
                 $"spec: {{ replicas: 3, rabbitmq: {{ additionalConfig: '{cluster}' }} }}"
             )
-            .Program(
+            .AddProgram(
                 "desk",
                 "",
                 $$"""
@@ -248,31 +258,31 @@ public sealed class BrokerTests
             );
 
     [Theory]
-    [InlineData("", "", "classic", Verdict.Certain)]
+    [InlineData("", "", "classic", OutageCertainty.Certain)]
     [InlineData("", "", "quorum", null)]
     [InlineData("", "type: quorum", "classic", null)]
-    [InlineData("all", "", "classic", Verdict.Possible)]
-    public async Task A_declared_queue_without_a_type_has_that_of_its_broker(
+    [InlineData("all", "", "classic", OutageCertainty.Possible)]
+    public async Task A_declared_queue_without_a_type_uses_the_default_type_of_its_broker(
         string exchange,
         string type,
         string standard,
-        Verdict? verdict
+        OutageCertainty? verdict
     )
     {
         const string Of = "rabbitmqClusterReference: { name: post }";
-        var system = Publisher($"""await channel.BasicPublishAsync("{exchange}", "returns", new byte[1]);""")
-            .Object("rabbitmq.com/v1beta1", "Queue", "returns", $"spec: {{ {Of}, {type} }}")
-            .Object("rabbitmq.com/v1beta1", "Vhost", "main", $"spec: {{ {Of}, defaultQueueType: {standard} }}");
-        var found = await system.FindingAsync("SPOF7001");
+        var system = CreatePublisher($"""await channel.BasicPublishAsync("{exchange}", "returns", new byte[1]);""")
+            .AddObject("rabbitmq.com/v1beta1", "Queue", "returns", $"spec: {{ {Of}, {type} }}")
+            .AddObject("rabbitmq.com/v1beta1", "Vhost", "main", $"spec: {{ {Of}, defaultQueueType: {standard} }}");
+        var found = await system.GetFindingAsync("SPOF7001");
         Assert.Equal((verdict is null ? null : "returns on post", verdict), (found?.NodeName, found?.Verdict));
     }
 
     [Theory]
     [InlineData("true", "")]
     [InlineData("false", "SPOF7001")]
-    public async Task The_default_type_of_a_broker_holds_for_durable_queues(string isDurable, string rules)
+    public async Task The_default_queue_type_of_a_broker_applies_to_durable_queues(string isDurable, string rules)
     {
-        var scan = await Publisher(
+        var scan = await CreatePublisher(
                 $"""await channel.QueueDeclareAsync("returns", {isDurable}, false, false); await channel.BasicPublishAsync("", "returns", new byte[1]);""",
                 "default_queue_type = quorum"
             )

@@ -5,7 +5,7 @@ using static Spof.Tool.Tests.Joins.SmallSystem;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>A connection string is judged wherever it stands.</summary>
+/// <summary>Verifies that a connection string is analyzed wherever it is defined.</summary>
 public sealed class ConnectionTextTests
 {
     private const string Sql = "new Microsoft.Data.SqlClient.SqlConnection(text).Open()";
@@ -15,8 +15,8 @@ public sealed class ConnectionTextTests
     private const string Conflict =
         "Server=a.corp;Failover Partner=b.corp;MultiSubnetFailover=true;Database=loans;Password=kN7pw2Lq";
 
-    private static SmallSystem Desk(string call, string npgsql = "10.0.3") =>
-        new SmallSystem().Program(
+    private static SmallSystem CreateDesk(string call, string npgsql = "10.0.3") =>
+        new SmallSystem().AddProgram(
             "desk",
             """var text = builder.Configuration.GetConnectionString("Loans")!;""",
             $"app.MapGet(\"/\", () => {{ {call}; }});",
@@ -46,18 +46,25 @@ public sealed class ConnectionTextTests
     [InlineData(Redis, "north.lan:26379,south.lan:26379,serviceName=loans", "SPOF2002", null)]
     [InlineData(Mongo, "mongodb://books/?directConnection=true", "SPOF2007", FindingLevel.Warning)]
     [InlineData(Mongo, "mongodb://books/?replicaSet=rs", "SPOF2007", null)]
-    public async Task A_variable_is_judged_at_its_own_line(string call, string text, string rule, FindingLevel? level)
+    public async Task A_connection_string_in_a_variable_is_reported_at_the_line_of_the_variable(
+        string call,
+        string text,
+        string rule,
+        FindingLevel? level
+    )
     {
-        var found = await Desk(call).Deploy("desk", 2, Variable("ConnectionStrings__Loans", text)).FindingAsync(rule);
+        var found = await CreateDesk(call)
+            .Deploy("desk", 2, FormatVariable("ConnectionStrings__Loans", text))
+            .GetFindingAsync(rule);
         Assert.Equal((level, level is null ? null : "k8s/desk.yaml"), (found?.Level, found?.Chain[0].At.Path));
     }
 
     [Fact]
-    public async Task A_Secret_is_judged_and_not_shown()
+    public async Task A_connection_string_in_a_Secret_is_analyzed_but_not_shown()
     {
-        var assessment = await Desk(Sql)
+        var assessment = await CreateDesk(Sql)
             .Deploy("desk", 2, "envFrom: [{ secretRef: { name: keys } }]")
-            .Object(
+            .AddObject(
                 "v1",
                 "Secret",
                 "keys",
@@ -74,34 +81,34 @@ public sealed class ConnectionTextTests
     [Theory]
     [InlineData("ConnectionStrings__Loans", false)]
     [InlineData("ConnectionStrings__Other", true)]
-    public async Task A_text_that_the_deployment_overrides_is_not_judged(string variable, bool isReported)
+    public async Task A_connection_string_that_the_deployment_overrides_is_not_analyzed(string variable, bool isReported)
     {
-        var system = Desk(Sql)
-            .File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
-            .Deploy("desk", 2, Variable(variable, "Server=listener"));
-        Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
+        var system = CreateDesk(Sql)
+            .AddFile("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
+            .Deploy("desk", 2, FormatVariable(variable, "Server=listener"));
+        Assert.Equal(isReported, await system.GetFindingAsync("SPOF2002") is not null);
     }
 
     [Theory]
     [InlineData("none", null)]
     [InlineData("suggestion", FindingLevel.Note)]
     [InlineData("error", FindingLevel.Error)]
-    public async Task The_severity_that_the_user_sets_holds_for_it(string severity, FindingLevel? level)
+    public async Task The_configured_severity_applies_to_a_connection_string_finding(string severity, FindingLevel? level)
     {
-        var system = Desk(Sql)
-            .File(".editorconfig", $"[*.cs]\ndotnet_diagnostic.SPOF2002.severity = {severity}")
-            .Deploy("desk", 2, Variable("ConnectionStrings__Loans", Conflict));
-        Assert.Equal(level, (await system.FindingAsync("SPOF2002"))?.Level);
+        var system = CreateDesk(Sql)
+            .AddFile(".editorconfig", $"[*.cs]\ndotnet_diagnostic.SPOF2002.severity = {severity}")
+            .Deploy("desk", 2, FormatVariable("ConnectionStrings__Loans", Conflict));
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF2002"))?.Level);
     }
 
     [Theory]
     [InlineData("7.0.7", "BuildMultiHost")]
     [InlineData("10.0.3", "Add 'Target Session Attributes=primary'")]
-    public async Task The_version_that_the_project_asks_for_chooses_the_fix(string version, string fix)
+    public async Task The_referenced_package_version_determines_the_fix(string version, string fix)
     {
-        var found = await Desk(Postgres, version)
-            .Deploy("desk", 2, Variable("ConnectionStrings__Loans", "Host=north.lan,south.lan"))
-            .FindingAsync("SPOF2002");
+        var found = await CreateDesk(Postgres, version)
+            .Deploy("desk", 2, FormatVariable("ConnectionStrings__Loans", "Host=north.lan,south.lan"))
+            .GetFindingAsync("SPOF2002");
         Assert.Contains(fix, found?.Fix, StringComparison.Ordinal);
     }
 
@@ -114,12 +121,12 @@ public sealed class ConnectionTextTests
         "var s = MongoDB.Driver.MongoClientSettings.FromConnectionString(text); s.DirectConnection = true; new MongoDB.Driver.MongoClient(s).ListDatabaseNames()"
     )]
     [InlineData("mongodb://m2,m3", "")]
-    public async Task A_client_that_is_bound_to_a_member_loses_that_member(string text, string points, string call = Mongo)
+    public async Task A_client_bound_to_one_member_fails_with_that_member(string text, string points, string call = Mongo)
     {
         var system = new[] { "m1", "m2", "m3" }
-            .Aggregate(Desk(call), (s, name) => s.Deploy(name, 1, "args: [--replSet, rs]", image: "mongo:8"))
-            .Deploy("desk", 2, Variable("ConnectionStrings__Loans", text));
-        Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
+            .Aggregate(CreateDesk(call), (s, name) => s.Deploy(name, 1, "args: [--replSet, rs]", image: "mongo:8"))
+            .Deploy("desk", 2, FormatVariable("ConnectionStrings__Loans", text));
+        Assert.Equal(points, string.Join(' ', (await system.GetSinglePointsAsync()).Select(f => f.NodeName)));
     }
 
     [Theory]
@@ -127,26 +134,26 @@ public sealed class ConnectionTextTests
     [InlineData("chart/About.txt", false)]
     public async Task Compose_overrides_nothing_for_a_chart_that_is_not_read(string path, bool isReported)
     {
-        var system = Desk(Sql)
-            .File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
-            .File(
+        var system = CreateDesk(Sql)
+            .AddFile("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
+            .AddFile(
                 "compose.yaml",
                 "services: { desk: { build: desk, ports: ['80:80'], environment: { ConnectionStrings__Loans: Server=listener } } }"
             )
-            .File(path, "apiVersion: v2\nname: desk\nversion: 1.0.0")
-            .File("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
-        Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
+            .AddFile(path, "apiVersion: v2\nname: desk\nversion: 1.0.0")
+            .AddFile("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
+        Assert.Equal(isReported, await system.GetFindingAsync("SPOF2002") is not null);
     }
 
     [Theory]
     [InlineData("shelf-1:6379", "SPOF2008 SPOF2009")]
     [InlineData("shelf-1:26379,serviceName=main,abortConnect=false", "")]
-    public async Task The_Redis_configuration_of_the_deployment_is_judged_instead_of_that_of_the_file(string text, string rules)
+    public async Task The_Redis_configuration_of_the_deployment_is_analyzed_instead_of_the_file(string text, string rules)
     {
         var assessment = await new SmallSystem()
-            .Deploy("desk", 2, Variable("Redis", text))
-            .File("desk/appsettings.json", """{ "Redis": "shelf:6379" }""")
-            .Program(
+            .Deploy("desk", 2, FormatVariable("Redis", text))
+            .AddFile("desk/appsettings.json", """{ "Redis": "shelf:6379" }""")
+            .AddProgram(
                 "desk",
                 """builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Redis"]!));""",
                 "",
@@ -167,28 +174,28 @@ public sealed class ConnectionTextTests
     [Theory]
     [InlineData("ConnectionStrings__Loans", true)]
     [InlineData("ConnectionStrings__Fines", false)]
-    public async Task A_mounted_file_that_is_named_like_the_key_is_judged(string name, bool isReported) =>
+    public async Task A_mounted_file_named_after_the_key_is_analyzed(string name, bool isReported) =>
         Assert.Equal(
             isReported,
-            await Desk(Sql)
+            await CreateDesk(Sql)
                 .Deploy(
                     "desk",
                     2,
                     "volumeMounts: [{ name: v, mountPath: /run/keys }]",
                     "volumes: [{ name: v, secret: { secretName: keys } }]"
                 )
-                .Object("v1", "Secret", "keys", $"stringData: {{ {name}: '{Conflict}' }}")
-                .FindingAsync("SPOF2002")
+                .AddObject("v1", "Secret", "keys", $"stringData: {{ {name}: '{Conflict}' }}")
+                .GetFindingAsync("SPOF2002")
                 is not null
         );
 
     [Theory]
     [InlineData("false", 0)]
     [InlineData("post", 1)]
-    public async Task A_switch_is_no_host(string value, int unlinked) =>
+    public async Task A_boolean_value_is_not_a_host(string value, int unlinked) =>
         Assert.Equal(
             unlinked,
-            (await new SmallSystem().Deploy("desk", 2, Variable("Mail__TrustServer", value)).ScanAsync())
+            (await new SmallSystem().Deploy("desk", 2, FormatVariable("Mail__TrustServer", value)).ScanAsync())
                 .System
                 .Targets[0]
                 .Unlinked
@@ -198,14 +205,14 @@ public sealed class ConnectionTextTests
     [Theory]
     [InlineData("", true)]
     [InlineData("TargetSessionAttributes = \"primary\"", false)]
-    public async Task Hosts_that_a_builder_is_given_need_a_role_too(string more, bool isReported) =>
+    public async Task Hosts_passed_to_a_connection_string_builder_also_need_a_target_role(string more, bool isReported) =>
         Assert.Equal(
             isReported,
-            await Desk(
+            await CreateDesk(
                     $$"""var parts = new Npgsql.NpgsqlConnectionStringBuilder { Host = builder.Configuration["DB_HOST"], {{more}} }; new Npgsql.NpgsqlConnection(parts.ConnectionString).Open()"""
                 )
-                .Deploy("desk", 2, Variable("DB_HOST", "north.lan,south.lan"))
-                .FindingAsync("SPOF2002")
+                .Deploy("desk", 2, FormatVariable("DB_HOST", "north.lan,south.lan"))
+                .GetFindingAsync("SPOF2002")
                 is not null
         );
 }

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Programs that reach everything through Dapr.</summary>
+/// <summary>Tests programs that access all dependencies through Dapr.</summary>
 public sealed class DaprSystemTests
 {
     private const string Read = """dapr.GetStateAsync<int>("loans", "k")""";
@@ -28,13 +28,13 @@ public sealed class DaprSystemTests
         "stock"
     )]
     [InlineData("""ActorProxy.Create<IShelf>(new("1"), "Shelf").Count()""", "dapr-placement hot stock")]
-    public async Task A_call_needs_what_it_names(string call, string points)
+    public async Task A_call_requires_the_app_or_component_that_it_names(string call, string points)
     {
-        var system = Cluster(call)
+        var system = CreateCluster(call)
             .Deploy("dapr-placement", 1, image: "daprio/placement:1.18")
-            .Dapr("stock", 1)
-            .Imports("stock", "Dapr.Client")
-            .Program(
+            .DeployWithDapr("stock", 1)
+            .AddUsings("stock", "Dapr.Client")
+            .AddProgram(
                 "stock",
                 "builder.Services.AddActors(o => o.Actors.RegisterActor<Shelf>());",
                 $"""app.MapGet("/count", (DaprClient dapr) => {Read}); app.MapGet("/hours", () => 9);""",
@@ -42,7 +42,7 @@ public sealed class DaprSystemTests
                 "Dapr.AspNetCore"
             );
 
-        Assert.Equal(points, await ServingAsync(system));
+        Assert.Equal(points, await GetRuntimeSinglePointsAsync(system));
     }
 
     [Theory]
@@ -51,11 +51,11 @@ public sealed class DaprSystemTests
     public async Task A_client_that_is_registered_with_the_header_calls_that_app_without_the_SDK(string client, string points) =>
         Assert.Equal(
             points,
-            await ServingAsync(
+            await GetRuntimeSinglePointsAsync(
                 new SmallSystem()
-                    .Dapr("desk", 2)
-                    .Dapr("stock", 1)
-                    .Program(
+                    .DeployWithDapr("desk", 2)
+                    .DeployWithDapr("stock", 1)
+                    .AddProgram(
                         "desk",
                         """
                         builder.Services.AddHttpClient("stock", c => { c.BaseAddress = new("http://localhost:3500"); c.DefaultRequestHeaders.Add("dapr-app-id", "stock"); });
@@ -67,9 +67,9 @@ public sealed class DaprSystemTests
         );
 
     [Fact]
-    public async Task The_address_of_the_sidecar_is_not_missed() =>
+    public async Task The_sidecar_address_is_not_reported_as_unresolved() =>
         Assert.Empty(
-            (await Cluster("""new HttpClient().GetStringAsync("http://localhost:3500/v1.0/state/loans/k")""").ScanAsync())
+            (await CreateCluster("""new HttpClient().GetStringAsync("http://localhost:3500/v1.0/state/loans/k")""").ScanAsync())
                 .System
                 .Targets[0]
                 .Unlinked
@@ -79,8 +79,8 @@ public sealed class DaprSystemTests
     public async Task A_job_needs_the_scheduler_and_not_placement() =>
         Assert.Equal(
             "dapr-scheduler",
-            await ServingAsync(
-                Cluster("""dapr.ScheduleJobAsync("remind", null)""")
+            await GetRuntimeSinglePointsAsync(
+                CreateCluster("""dapr.ScheduleJobAsync("remind", null)""")
                     .Deploy("dapr-scheduler", 1, image: "daprio/scheduler:1.18")
                     .Deploy("dapr-placement", 1, image: "daprio/placement:1.18")
             )
@@ -93,8 +93,8 @@ public sealed class DaprSystemTests
     public async Task A_sidecar_starts_only_with_the_components_in_its_scope(string component, bool isNeeded) =>
         Assert.Equal(
             isNeeded,
-            (await Cluster("1", component).SinglePointsAsync()).Any(f =>
-                f is { NodeName: "hot", Modes: [Mode.Start] } && f.Fix.Contains("'scopes'", StringComparison.Ordinal)
+            (await CreateCluster("1", component).GetSinglePointsAsync()).Any(f =>
+                f is { NodeName: "hot", Modes: [OperationMode.Start] } && f.Fix.Contains("'scopes'", StringComparison.Ordinal)
             )
         );
 
@@ -103,11 +103,11 @@ public sealed class DaprSystemTests
     [InlineData("app:walnut@tcp(hot:3306)/loans")]
     [InlineData("hot.{namespace}.svc.cluster.local:6379")]
     public async Task Addresses_are_read_as_the_sidecar_reads_them(string address) =>
-        Assert.Equal("hot", await ServingAsync(Cluster(Read, Store.Replace("hot:6379", address))));
+        Assert.Equal("hot", await GetRuntimeSinglePointsAsync(CreateCluster(Read, Store.Replace("hot:6379", address))));
 
     [Fact]
-    public async Task A_component_out_of_scope_is_not_known() =>
-        Assert.Contains((await Cluster(Read, Store + "\nscopes: [other]").ScanAsync()).System.Targets[0].Unlinked, u =>
+    public async Task A_component_out_of_scope_is_unresolved() =>
+        Assert.Contains((await CreateCluster(Read, Store + "\nscopes: [other]").ScanAsync()).System.Targets[0].Unlinked, u =>
             u is { Text: "loans", IsSoft: false }
         );
 
@@ -115,51 +115,51 @@ public sealed class DaprSystemTests
     public async Task State_in_the_sidecar_is_a_warning() =>
         Assert.Equal(
             FindingLevel.Warning,
-            (await Cluster(Read, "spec: { type: state.in-memory }").FindingAsync("SPOF6013"))?.Level
+            (await CreateCluster(Read, "spec: { type: state.in-memory }").GetFindingAsync("SPOF6013"))?.Level
         );
 
     [Theory]
     [InlineData("""app.MapPost("/due", () => 1).WithTopic("events", "due");""", "other")]
     [InlineData("""app.MapPost("/due", [Dapr.Topic("events", "due")] () => 1);""", "other")]
     [InlineData("""app.MapPost("/due", () => 1);""", "mailer")]
-    public async Task A_route_that_takes_a_topic_is_a_consumer_of_the_broker(string route, string subscriber)
+    public async Task A_route_that_subscribes_to_a_topic_is_a_consumer_of_the_broker(string route, string subscriber)
     {
-        var system = Cluster("1")
-            .Dapr("mailer", 2)
-            .Program("mailer", "", route, "", "Dapr.AspNetCore")
+        var system = CreateCluster("1")
+            .DeployWithDapr("mailer", 2)
+            .AddProgram("mailer", "", route, "", "Dapr.AspNetCore")
             .Deploy("queue", 1, image: "rabbitmq:4")
-            .Object("v1", "Secret", "queue", "stringData: { url: 'amqp://app:walnut@queue:5672' }")
-            .Object(
+            .AddObject("v1", "Secret", "queue", "stringData: { url: 'amqp://app:walnut@queue:5672' }")
+            .AddObject(
                 "dapr.io/v1alpha1",
                 "Component",
                 "events",
                 "spec: { type: pubsub.rabbitmq, metadata: [{ name: connectionString, secretKeyRef: { name: queue, key: url } }] }\nscopes: [mailer]"
             )
-            .Object(
+            .AddObject(
                 "dapr.io/v2alpha1",
                 "Subscription",
                 "due",
                 $"spec: {{ pubsubname: events, topic: due, routes: {{ default: /due }} }}\nscopes: [{subscriber}]"
             );
 
-        Assert.Equal("queue", await ServingAsync(system));
+        Assert.Equal("queue", await GetRuntimeSinglePointsAsync(system));
     }
 
     [Theory]
     [InlineData("""new[] { new { pubsubname = "events", topic = "due", route = "due" } }""", "/due", false)]
     [InlineData("""new[] { new { PubsubName = "events", Topic = "due", Routes = new { Default = "/due" } } }""", "/due", false)]
     [InlineData("""File.ReadAllText("topics.json")""", "/dapr/subscribe", true)]
-    public async Task Subscriptions_that_a_program_lists_by_hand_are_read_or_a_gap(string list, string consumer, bool isGap)
+    public async Task Manually_listed_subscriptions_are_read_or_reported_as_a_gap(string list, string consumer, bool isGap)
     {
         var scan = await new SmallSystem()
-            .Dapr("desk", 2)
+            .DeployWithDapr("desk", 2)
             .Deploy("queue", 1, image: "rabbitmq:4")
-            .Program(
+            .AddProgram(
                 "desk",
                 "",
                 $"""app.MapGet("/", () => 1); app.MapPost("/due", () => 1); app.MapGet("/dapr/subscribe", () => {list});"""
             )
-            .Object(
+            .AddObject(
                 "dapr.io/v1alpha1",
                 "Component",
                 "events",
@@ -174,10 +174,10 @@ public sealed class DaprSystemTests
     [Theory]
     [InlineData("loans", 4)]
     [InlineData("other", 1)]
-    public async Task A_named_policy_stands_before_the_default(string target, int retries)
+    public async Task A_named_policy_overrides_the_default(string target, int retries)
     {
-        var scan = await Cluster(Read)
-            .Object(
+        var scan = await CreateCluster(Read)
+            .AddObject(
                 "dapr.io/v1alpha1",
                 "Resiliency",
                 "calls",
@@ -190,19 +190,19 @@ public sealed class DaprSystemTests
             .ScanAsync();
 
         Assert.Contains(scan.System.Targets[0].Dependencies, d =>
-            d.Phase == Phase.Request && d.Client?.Retries == retries && d.Client.TimeoutSeconds == 2
+            d.Phase == UsagePhases.Request && d.Client?.Retries == retries && d.Client.TimeoutSeconds == 2
         );
     }
 
     [Theory]
     [InlineData("", "dapr-placement hot")]
     [InlineData("global: { ha: { enabled: true } }", "hot")]
-    public async Task The_values_of_its_chart_decide_about_the_control_plane(string values, string points) =>
+    public async Task The_Dapr_chart_values_determine_the_redundancy_of_the_control_plane(string values, string points) =>
         Assert.Equal(
             points,
-            await ServingAsync(
-                Cluster("""dapr.ScheduleNewWorkflowAsync("Lend")""")
-                    .Object(
+            await GetRuntimeSinglePointsAsync(
+                CreateCluster("""dapr.ScheduleNewWorkflowAsync("Lend")""")
+                    .AddObject(
                         "helm.toolkit.fluxcd.io/v2",
                         "HelmRelease",
                         "dapr",
@@ -212,13 +212,13 @@ public sealed class DaprSystemTests
         );
 
     [Fact]
-    public async Task In_Compose_the_sidecar_can_be_lost_by_itself() =>
+    public async Task In_Compose_the_sidecar_can_fail_independently() =>
         Assert.Equal(
             "desk hot side",
-            await ServingAsync(
-                Desk(new(), Read)
-                    .Object("dapr.io/v1alpha1", "Component", "loans", Store)
-                    .File(
+            await GetRuntimeSinglePointsAsync(
+                AddDesk(new(), Read)
+                    .AddObject("dapr.io/v1alpha1", "Component", "loans", Store)
+                    .AddFile(
                         "compose.yaml",
                         """
                         services:
@@ -234,9 +234,9 @@ public sealed class DaprSystemTests
     public async Task In_Container_Apps_components_belong_to_the_environment() =>
         Assert.Equal(
             "hot",
-            await ServingAsync(
-                Desk(new(), Read)
-                    .File(
+            await GetRuntimeSinglePointsAsync(
+                AddDesk(new(), Read)
+                    .AddFile(
                         "main.bicep",
                         """
                         resource spare 'Microsoft.Cache/redis@2024-03-01' = { name: 'spare', properties: { sku: { name: 'Basic' } } }
@@ -255,12 +255,12 @@ public sealed class DaprSystemTests
         );
 
     [Fact]
-    public async Task An_app_host_gives_sidecars_and_components() =>
+    public async Task Sidecars_and_components_are_read_from_an_AppHost() =>
         Assert.Equal(
             "hot",
-            await ServingAsync(
-                Desk(
-                    AspireSystemTests.Host(
+            await GetRuntimeSinglePointsAsync(
+                AddDesk(
+                    AspireSystemTests.CreateAppHost(
                         """
                         var loans = b.AddDaprStateStore("loans").WithMetadata("redisHost", b.AddRedis("hot").GetEndpoint("tcp").Property(EndpointProperty.HostAndPort));
                         desk.WithDaprSidecar(side => side.WithReference(loans));
@@ -271,10 +271,10 @@ public sealed class DaprSystemTests
             )
         );
 
-    private static SmallSystem Desk(SmallSystem system, string call) =>
+    private static SmallSystem AddDesk(SmallSystem system, string call) =>
         system
-            .Imports("desk", "Dapr.Client")
-            .Program(
+            .AddUsings("desk", "Dapr.Client")
+            .AddProgram(
                 "desk",
                 "",
                 $"""app.MapGet("/", (DaprClient dapr) => {call}); app.MapGet("/about", () => 1);""",
@@ -282,13 +282,16 @@ public sealed class DaprSystemTests
                 "Dapr.AspNetCore"
             );
 
-    private static SmallSystem Cluster(string call, string component = Store) =>
-        Desk(new(), call)
-            .Dapr("desk", 2)
+    private static SmallSystem CreateCluster(string call, string component = Store) =>
+        AddDesk(new(), call)
+            .DeployWithDapr("desk", 2)
             .Deploy("hot", 1, image: "redis:7")
-            .Object("dapr.io/v1alpha1", "Component", "loans", component);
+            .AddObject("dapr.io/v1alpha1", "Component", "loans", component);
 
-    /// <summary>What stops a running system.</summary>
-    private static async Task<string> ServingAsync(SmallSystem system) =>
-        string.Join(' ', (await system.SinglePointsAsync()).Where(f => f.Modes is not [Mode.Start]).Select(f => f.NodeName));
+    /// <summary>Returns the single points of failure of a running system.</summary>
+    private static async Task<string> GetRuntimeSinglePointsAsync(SmallSystem system) =>
+        string.Join(
+            ' ',
+            (await system.GetSinglePointsAsync()).Where(f => f.Modes is not [OperationMode.Start]).Select(f => f.NodeName)
+        );
 }

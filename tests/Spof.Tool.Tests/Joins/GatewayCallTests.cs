@@ -29,7 +29,7 @@ public sealed class GatewayCallTests
         var scan = await CreateSystem(basePath, $"""app.MapGet("/", (Gate gate, string name) => gate.GetAsync(name));""", uri)
             .ScanAsync();
 
-        Assert.Equal((required, possible), (GetNames(scan, Verdict.Certain), GetNames(scan, Verdict.Possible)));
+        Assert.Equal((required, possible), (GetNames(scan, OutageCertainty.Certain), GetNames(scan, OutageCertainty.Possible)));
         Assert.DoesNotContain(scan.System.Targets.SelectMany(t => t.Unreached), id =>
             id.EndsWith("tolls", StringComparison.Ordinal)
         );
@@ -44,13 +44,16 @@ public sealed class GatewayCallTests
             """;
         var scan = await CreateSystem("", routes, "\"/maps/world\"").ScanAsync();
 
-        Assert.Equal(("gate maps tolls", ""), (GetNames(scan, Verdict.Certain), GetNames(scan, Verdict.Possible)));
+        Assert.Equal(
+            ("gate maps tolls", ""),
+            (GetNames(scan, OutageCertainty.Certain), GetNames(scan, OutageCertainty.Possible))
+        );
         Assert.All(scan.Findings.Where(f => f is { RuleId: "SPOF7001", NodeName: "maps" or "tolls" }), f =>
             Assert.Contains("1 route of desk", f.Message, StringComparison.Ordinal)
         );
     }
 
-    private static string GetNames(Assessment scan, Verdict verdict) =>
+    private static string GetNames(Assessment scan, OutageCertainty verdict) =>
         string.Join(
             ' ',
             scan.Findings.Where(f => f.RuleId == "SPOF7001" && f.Verdict == verdict).Select(f => f.NodeName).Order()
@@ -58,7 +61,7 @@ public sealed class GatewayCallTests
 
     private static SmallSystem CreateSystem(string basePath, string routes, string uri) =>
         new SmallSystem()
-            .Program(
+            .AddProgram(
                 "desk",
                 $"""builder.Services.AddHttpClient<Gate>(c => c.BaseAddress = new Uri("http://gate{basePath}"));""",
                 routes,
@@ -70,15 +73,15 @@ public sealed class GatewayCallTests
                 }
                 """
             )
-            .Program(
+            .AddProgram(
                 "gate",
                 """builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection("ReverseProxy"));""",
                 "app.MapReverseProxy();",
                 "",
                 "Yarp.ReverseProxy"
             )
-            .File("gate/appsettings.json", Settings)
-            .Program(
+            .AddFile("gate/appsettings.json", Settings)
+            .AddProgram(
                 "maps",
                 """builder.Services.AddHttpClient<Sky>(c => c.BaseAddress = new Uri("http://sky"));""",
                 """app.MapGet("/world", () => 1); app.MapGet("/weather", (Sky sky) => sky.GetAsync());""",

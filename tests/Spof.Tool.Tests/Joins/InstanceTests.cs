@@ -3,7 +3,10 @@ using static Spof.Tool.Tests.Joins.SmallSystem;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>What a process keeps and does for itself matters by the number of its instances, by their volumes, and by what starts and moves them.</summary>
+/// <summary>
+/// Verifies that the impact of in-process state and work depends on the instance count, the volumes, and how instances are
+/// restarted and moved.
+/// </summary>
 public sealed class InstanceTests
 {
     private const string Page = """app.MapGet("/", () => "open");""";
@@ -28,7 +31,7 @@ public sealed class InstanceTests
     [InlineData(KeyFolder, 2, "volumes: [{ name: v, emptyDir: {} }]", FindingLevel.Warning)]
     [InlineData("builder.Services.AddIdentityApiEndpoints<object>();", 2, "", FindingLevel.Warning)]
     [InlineData(KeyFolder, 2, Claim, FindingLevel.Note)]
-    public async Task Keys_of_each_instance_are_a_warning_where_several_run(
+    public async Task Per_instance_keys_are_a_warning_with_several_instances(
         string setup,
         int replicas,
         string pod,
@@ -36,10 +39,10 @@ public sealed class InstanceTests
     )
     {
         var system = new SmallSystem()
-            .Program("desk", setup, Page)
-            .Imports("desk", "Microsoft.AspNetCore.DataProtection")
+            .AddProgram("desk", setup, Page)
+            .AddUsings("desk", "Microsoft.AspNetCore.DataProtection")
             .Deploy("desk", replicas, pod: pod);
-        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4004"))?.Level);
     }
 
     [Theory]
@@ -48,10 +51,10 @@ public sealed class InstanceTests
     public async Task A_message_with_the_replica_count_has_at_most_200_characters(string name)
     {
         var system = new SmallSystem()
-            .Program(name, "builder.Services.AddHostedService<Reminders>();", Page, Reminders)
+            .AddProgram(name, "builder.Services.AddHostedService<Reminders>();", Page, Reminders)
             .Deploy(name, 3);
 
-        var message = (await system.FindingAsync("SPOF4009"))!.Message;
+        var message = (await system.GetFindingAsync("SPOF4009"))!.Message;
 
         Assert.Contains("'Reminders", message, StringComparison.Ordinal);
         Assert.Contains($"'{name}' runs 3 replicas", message, StringComparison.Ordinal);
@@ -65,11 +68,11 @@ public sealed class InstanceTests
     [InlineData("await post.RemindAsync();", 3, FindingLevel.Warning)]
     [InlineData("""await http.GetAsync("http://post/prices");""", 3, null)]
     [InlineData("""if (File.Exists("IsLeader")) await http.PostAsync("http://post/reminders", null);""", 3, null)]
-    public async Task A_round_that_sends_is_done_by_each_instance(string round, int replicas, FindingLevel? level)
+    public async Task A_periodic_job_that_sends_messages_runs_in_each_instance(string round, int replicas, FindingLevel? level)
     {
         var system = new SmallSystem()
             .Deploy("desk", replicas)
-            .Program(
+            .AddProgram(
                 "desk",
                 "builder.Services.AddHostedService<Reminders>();",
                 Page,
@@ -86,7 +89,7 @@ public sealed class InstanceTests
                 }
                 """
             );
-        Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4009"))?.Level);
     }
 
     [Theory]
@@ -102,32 +105,32 @@ public sealed class InstanceTests
     )
     {
         var system = new SmallSystem()
-            .Imports("desk", "Microsoft.EntityFrameworkCore")
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore")
             .Deploy(
                 "desk",
                 replicas,
-                Variable("Loans", "Data Source=" + file) + ", volumeMounts: [{ name: v, mountPath: /v }]",
+                FormatVariable("Loans", "Data Source=" + file) + ", volumeMounts: [{ name: v, mountPath: /v }]",
                 pod
             )
-            .Program(
+            .AddProgram(
                 "desk",
                 """builder.Services.AddDbContext<Loans>(o => o.UseSqlite(builder.Configuration["Loans"]));""",
                 Page,
                 "class Loans : DbContext;",
                 "Microsoft.EntityFrameworkCore.Sqlite"
             );
-        Assert.Equal(level, (await system.FindingAsync("SPOF2005"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF2005"))?.Level);
     }
 
     [Theory]
     [InlineData("ReadWriteOnce", "Move the data")]
     [InlineData("ReadWriteMany", "Spread the instances")]
-    public async Task Nobody_is_told_to_spread_what_a_volume_holds_on_one_host(string mode, string fix)
+    public async Task Spreading_is_not_advised_for_instances_that_a_volume_binds_to_one_host(string mode, string fix)
     {
         var system = new SmallSystem()
             .Deploy("desk", 3, pod: Claim)
-            .Object("v1", "PersistentVolumeClaim", "disk", $"spec: {{ accessModes: [{mode}] }}");
-        Assert.StartsWith(fix, (await system.FindingAsync("SPOF7003"))?.Fix, StringComparison.Ordinal);
+            .AddObject("v1", "PersistentVolumeClaim", "disk", $"spec: {{ accessModes: [{mode}] }}");
+        Assert.StartsWith(fix, (await system.GetFindingAsync("SPOF7003"))?.Fix, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -137,8 +140,8 @@ public sealed class InstanceTests
     public async Task The_finding_about_a_single_instance_names_a_missing_restart_policy(string policy, bool isMissing)
     {
         var found = await new SmallSystem()
-            .File("compose.yaml", $"services:\n  desk: {{ image: acme/desk, ports: ['80:80'], {policy} }}")
-            .FindingAsync("SPOF7001");
+            .AddFile("compose.yaml", $"services:\n  desk: {{ image: acme/desk, ports: ['80:80'], {policy} }}")
+            .GetFindingAsync("SPOF7001");
         Assert.Equal(isMissing, found!.Message.Contains("has no restart policy", StringComparison.Ordinal));
     }
 
@@ -146,11 +149,15 @@ public sealed class InstanceTests
     [InlineData("Sessions", "memory", FindingLevel.Warning)]
     [InlineData("Sessions", "redis", null)]
     [InlineData("Other", "memory", FindingLevel.Warning)]
-    public async Task The_deployment_chooses_the_branch_that_keeps_sessions(string variable, string value, FindingLevel? level)
+    public async Task The_deployment_selects_the_code_branch_that_stores_sessions(
+        string variable,
+        string value,
+        FindingLevel? level
+    )
     {
         var system = new SmallSystem()
-            .Deploy("desk", 2, Variable(variable, value))
-            .Program(
+            .Deploy("desk", 2, FormatVariable(variable, value))
+            .AddProgram(
                 "desk",
                 """
                 if (builder.Configuration["Sessions"] == "redis") builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "sessions");
@@ -161,7 +168,7 @@ public sealed class InstanceTests
                 "",
                 "Microsoft.Extensions.Caching.StackExchangeRedis"
             );
-        Assert.Equal(level, (await system.FindingAsync("SPOF4003"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4003"))?.Level);
     }
 
     [Theory]
@@ -170,38 +177,38 @@ public sealed class InstanceTests
     public async Task Workloads_of_one_program_behind_one_proxy_are_its_instances(string servers, FindingLevel level)
     {
         var system = new SmallSystem()
-            .Program("desk", Cookies, Page)
-            .File("site.conf", $"upstream all {{ {servers} }}\nserver {{ location / {{ proxy_pass http://all; }} }}")
-            .File(
+            .AddProgram("desk", Cookies, Page)
+            .AddFile("site.conf", $"upstream all {{ {servers} }}\nserver {{ location / {{ proxy_pass http://all; }} }}")
+            .AddFile(
                 "compose.yaml",
                 "services:\n  door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] }\n  a: { image: desk }\n  b: { image: desk }"
             );
-        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4004"))?.Level);
     }
 
     [Theory]
     [InlineData("/srv/backup", true)]
     [InlineData("/var/lib/postgresql/data", false)]
-    public async Task A_volume_for_backups_keeps_no_database(string path, bool lacksOne)
+    public async Task A_backup_volume_does_not_persist_the_database(string path, bool lacksOne)
     {
         var system = new SmallSystem()
-            .Deploy("desk", 2, Variable("DB_HOST", "loans"))
+            .Deploy("desk", 2, FormatVariable("DB_HOST", "loans"))
             .Deploy("loans", 1, $"volumeMounts: [{{ name: v, mountPath: {path} }}]", Claim, "postgres:17");
         Assert.Equal(
             lacksOne,
-            (await system.FindingAsync("SPOF7001"))!.Fix.Contains("persistent volume", StringComparison.Ordinal)
+            (await system.GetFindingAsync("SPOF7001"))!.Fix.Contains("persistent volume", StringComparison.Ordinal)
         );
     }
 
     [Theory]
     [InlineData(2, false)]
     [InlineData(3, true)]
-    public async Task A_budget_counts_all_pods_that_it_selects(int least, bool blocks)
+    public async Task A_disruption_budget_counts_all_pods_that_it_selects(int least, bool blocks)
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("canary", 1)
-            .Object(
+            .AddObject(
                 "policy/v1",
                 "PodDisruptionBudget",
                 "all",
@@ -216,7 +223,7 @@ public sealed class InstanceTests
     [InlineData(KeyFolder, "/keys", "volumes: [{ name: v, hostPath: { path: /keys } }]", FindingLevel.Warning)]
     [InlineData(Cookies, "/home/app/.aspnet", Claim, FindingLevel.Note)]
     [InlineData(Cookies, "/keys", Claim, FindingLevel.Warning)]
-    public async Task Only_a_volume_that_all_share_and_that_holds_the_keys_is_their_cure(
+    public async Task Only_a_shared_volume_that_contains_the_keys_fixes_per_instance_keys(
         string setup,
         string mount,
         string pod,
@@ -224,24 +231,24 @@ public sealed class InstanceTests
     )
     {
         var system = new SmallSystem()
-            .Program("desk", setup, Page)
-            .Imports("desk", "Microsoft.AspNetCore.DataProtection")
+            .AddProgram("desk", setup, Page)
+            .AddUsings("desk", "Microsoft.AspNetCore.DataProtection")
             .Deploy("desk", 2, $"volumeMounts: [{{ name: v, mountPath: {mount} }}]", pod);
 
-        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4004"))?.Level);
     }
 
     [Theory]
-    [InlineData("track: blue", Verdict.Possible)]
+    [InlineData("track: blue", OutageCertainty.Possible)]
     [InlineData("app: desk", null)]
-    public async Task Two_deployments_behind_one_service_may_share_a_host_unless_one_avoids_the_other(
+    public async Task Two_Deployments_behind_one_Service_may_share_a_host_unless_one_has_anti_affinity(
         string avoided,
-        Verdict? verdict
+        OutageCertainty? verdict
     )
     {
         var system = new SmallSystem()
             .Deploy("desk", 1)
-            .Object(
+            .AddObject(
                 "apps/v1",
                 "Deployment",
                 "blue",
@@ -257,15 +264,15 @@ public sealed class InstanceTests
                 """
             );
 
-        Assert.Equal(verdict, (await system.FindingAsync("SPOF7003"))?.Verdict);
+        Assert.Equal(verdict, (await system.GetFindingAsync("SPOF7003"))?.Verdict);
     }
 
     [Fact]
-    public async Task The_advice_for_a_volume_of_one_host_moves_its_data()
+    public async Task The_advice_for_a_host_local_volume_is_to_move_its_data()
     {
         var assessment = await new SmallSystem()
             .Deploy("desk", 3, pod: Claim)
-            .Object("v1", "PersistentVolumeClaim", "disk", "spec: { accessModes: [ReadWriteOnce] }")
+            .AddObject("v1", "PersistentVolumeClaim", "disk", "spec: { accessModes: [ReadWriteOnce] }")
             .ScanAsync();
 
         Assert.Equal(FixKind.Spread, Assert.Single(assessment.Targets[0].Advice).Kind);
@@ -278,48 +285,52 @@ public sealed class InstanceTests
     {
         var system = new SmallSystem()
             .Deploy("desk", replicas)
-            .Imports("desk", "Quartz")
-            .Program("desk", "builder.Services.AddQuartz();", Page, "", "Quartz.Extensions.Hosting");
+            .AddUsings("desk", "Quartz")
+            .AddProgram("desk", "builder.Services.AddQuartz();", Page, "", "Quartz.Extensions.Hosting");
 
-        Assert.Equal(level, (await system.FindingAsync("SPOF4006"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4006"))?.Level);
     }
 
     [Theory]
     [InlineData("Ledger", 2, FindingLevel.Warning)]
     [InlineData("Ledger", 1, FindingLevel.Note)]
     [InlineData("LoanMonitor", 2, FindingLevel.Note)]
-    public async Task A_list_that_requests_fill_is_a_warning_where_several_run(string owner, int replicas, FindingLevel level) =>
+    public async Task A_list_that_requests_fill_is_a_warning_with_several_instances(
+        string owner,
+        int replicas,
+        FindingLevel level
+    ) =>
         Assert.Equal(
             level,
             (
                 await new SmallSystem()
-                    .Program(
+                    .AddProgram(
                         "desk",
                         $"builder.Services.AddSingleton<{owner}>();",
                         $"app.MapPost(\"/\", (Loan loan, {owner} all) => all.Lend(loan));",
                         $"record Loan(int Book); class {owner} {{ readonly List<Loan> _all = []; public int Lend(Loan loan) {{ _all.Add(loan); return _all.Count; }} }}"
                     )
                     .Deploy("desk", replicas)
-                    .FindingAsync("SPOF4001")
+                    .GetFindingAsync("SPOF4001")
             )?.Level
         );
 
     [Theory]
     [InlineData("Guid.NewGuid()", FindingLevel.Warning)]
     [InlineData("text.Length", null)]
-    public async Task What_a_cache_keeps_under_a_new_key_has_no_other_copy(string key, FindingLevel? level) =>
+    public async Task A_value_cached_under_a_new_key_is_the_only_copy(string key, FindingLevel? level) =>
         Assert.Equal(
             level,
             (
                 await new SmallSystem()
-                    .Program(
+                    .AddProgram(
                         "desk",
                         "builder.Services.AddMemoryCache();",
                         $"app.MapPost(\"/\", (string text, IMemoryCache cache) => {{ var key = {key}; cache.Set(key, text); return key; }});"
                     )
-                    .Imports("desk", "Microsoft.Extensions.Caching.Memory")
+                    .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
                     .Deploy("desk", 2)
-                    .FindingAsync("SPOF4001")
+                    .GetFindingAsync("SPOF4001")
             )?.Level
         );
 
@@ -331,14 +342,14 @@ public sealed class InstanceTests
             level,
             (
                 await new SmallSystem()
-                    .Program(
+                    .AddProgram(
                         "desk",
                         "builder.Services.AddDistributedMemoryCache();",
                         $"app.MapPost(\"/\", async (string text, IDistributedCache cache) => await cache.SetStringAsync(\"k\", {value}));"
                     )
-                    .Imports("desk", "Microsoft.Extensions.Caching.Distributed")
+                    .AddUsings("desk", "Microsoft.Extensions.Caching.Distributed")
                     .Deploy("desk", 2)
-                    .FindingAsync("SPOF4003")
+                    .GetFindingAsync("SPOF4003")
             )?.Level
         );
 
@@ -350,26 +361,26 @@ public sealed class InstanceTests
         "",
         "SPOF4004"
     )]
-    public async Task What_a_library_keeps_in_each_instance_is_a_warning(string package, string setup, string use, string rule) =>
+    public async Task Per_instance_state_in_a_library_is_a_warning(string package, string setup, string use, string rule) =>
         Assert.Equal(
             FindingLevel.Warning,
             (
                 await new SmallSystem()
-                    .Program("desk", setup, use + Page, "", package)
-                    .Imports("desk", package)
+                    .AddProgram("desk", setup, use + Page, "", package)
+                    .AddUsings("desk", package)
                     .Deploy("desk", 2)
-                    .FindingAsync(rule)
+                    .GetFindingAsync(rule)
             )?.Level
         );
 
     [Theory]
     [InlineData("north", FindingLevel.Warning)]
     [InlineData("south", null)]
-    public async Task A_round_is_done_by_each_service_with_the_same_program_and_settings(string tenant, FindingLevel? level)
+    public async Task A_periodic_job_runs_in_each_service_with_the_same_program_and_settings(string tenant, FindingLevel? level)
     {
         var system = new SmallSystem()
-            .Program("desk", "builder.Services.AddHostedService<Reminders>();", Page, Reminders)
-            .File(
+            .AddProgram("desk", "builder.Services.AddHostedService<Reminders>();", Page, Reminders)
+            .AddFile(
                 "compose.yaml",
                 $$"""
                 services:
@@ -377,23 +388,23 @@ public sealed class InstanceTests
                   two: { image: acme/desk, ports: ['82:80'], environment: { Tenant: {{tenant}} } }
                 """
             );
-        Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4009"))?.Level);
     }
 
     [Theory]
     [InlineData("true", FindingLevel.Warning)]
     [InlineData("false", null)]
-    public async Task A_round_that_a_setting_switches_off_is_not_done(string value, FindingLevel? level)
+    public async Task A_periodic_job_that_a_setting_disables_does_not_run(string value, FindingLevel? level)
     {
         var system = new SmallSystem()
-            .Deploy("desk", 3, Variable("Remind", value))
-            .Program(
+            .Deploy("desk", 3, FormatVariable("Remind", value))
+            .AddProgram(
                 "desk",
                 """if (builder.Configuration.GetValue<bool>("Remind")) builder.Services.AddHostedService<Reminders>();""",
                 Page,
                 Reminders
             );
-        Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4009"))?.Level);
     }
 
     [Theory]
@@ -401,14 +412,18 @@ public sealed class InstanceTests
     [InlineData("others", "", FindingLevel.Warning)]
     [InlineData("keys", "node.role == worker", FindingLevel.Warning)]
     [InlineData("keys", "node.hostname == big", FindingLevel.Note)]
-    public async Task Services_share_keys_only_in_one_volume_of_one_host(string second, string constraint, FindingLevel level)
+    public async Task Services_share_keys_only_through_the_same_volume_on_the_same_host(
+        string second,
+        string constraint,
+        FindingLevel level
+    )
     {
         var swarm = constraint == "" ? "" : $"deploy: {{ placement: {{ constraints: [{constraint}] }} }}";
         var system = new SmallSystem()
-            .Program("desk", KeyFolder, Page)
-            .Imports("desk", "Microsoft.AspNetCore.DataProtection")
-            .File("site.conf", "upstream all { server a; server b; }\nserver { location / { proxy_pass http://all; } }")
-            .File(
+            .AddProgram("desk", KeyFolder, Page)
+            .AddUsings("desk", "Microsoft.AspNetCore.DataProtection")
+            .AddFile("site.conf", "upstream all { server a; server b; }\nserver { location / { proxy_pass http://all; } }")
+            .AddFile(
                 "compose.yaml",
                 $$"""
                 services:
@@ -417,19 +432,23 @@ public sealed class InstanceTests
                   b: { image: desk, volumes: ['{{second}}:/keys'], {{swarm}} }
                 """
             );
-        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF4004"))?.Level);
     }
 
     [Theory]
     [InlineData("Random.Shared.Next(9999).ToString()", "cache.Get<string>(card)", FindingLevel.Warning)]
     [InlineData("Draw()", "var pin = cache.Get<string>(card); cache.Remove(card)", FindingLevel.Warning)]
     [InlineData("Draw()", "cache.Remove(card)", null)]
-    public async Task A_code_that_is_drawn_or_read_once_is_no_copy(string value, string later, FindingLevel? level) =>
+    public async Task A_cached_code_that_is_random_or_read_once_is_the_only_copy(
+        string value,
+        string later,
+        FindingLevel? level
+    ) =>
         Assert.Equal(
             level,
             (
                 await new SmallSystem()
-                    .Program(
+                    .AddProgram(
                         "desk",
                         "builder.Services.AddMemoryCache();",
                         Page,
@@ -442,9 +461,9 @@ public sealed class InstanceTests
                         }
                         """
                     )
-                    .Imports("desk", "Microsoft.Extensions.Caching.Memory")
+                    .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
                     .Deploy("desk", 2)
-                    .FindingAsync("SPOF4001")
+                    .GetFindingAsync("SPOF4001")
             )?.Level
         );
 
@@ -464,15 +483,15 @@ public sealed class InstanceTests
         var scan = await new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("post", 2)
-            .Program("desk", $"builder.Services.{registration}<Shelf>();", Page)
-            .Program("post", "", Page)
-            .File("desk/desk.csproj", Project)
-            .File("post/post.csproj", Project)
-            .File(
+            .AddProgram("desk", $"builder.Services.{registration}<Shelf>();", Page)
+            .AddProgram("post", "", Page)
+            .AddFile("desk/desk.csproj", Project)
+            .AddFile("post/post.csproj", Project)
+            .AddFile(
                 "core/core.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
             )
-            .File(
+            .AddFile(
                 "core/Shelf.cs",
                 $$"""
                 public record Loan(string Reader);

@@ -12,9 +12,9 @@ public sealed class LoginServerTests
     public async Task Tokens_require_their_issuer_once_and_new_sign_ins_always(string scheme, string property, string expected)
     {
         var assessment = await new SmallSystem()
-            .Deploy("desk", 2, Variable("Issuer", "http://gate/realms/library"))
+            .Deploy("desk", 2, FormatVariable("Issuer", "http://gate/realms/library"))
             .Deploy("gate", 1, image: "keycloak/keycloak:26")
-            .Program(
+            .AddProgram(
                 "desk",
                 $$"""builder.Services.AddAuthentication().Add{{scheme}}("main", o => { o.{{property}} = builder.Configuration["Issuer"]; });""",
                 """app.MapGet("/", () => "yours").RequireAuthorization();""",
@@ -35,20 +35,20 @@ public sealed class LoginServerTests
     [InlineData("""Bind("Login", o)""", true)]
     [InlineData("""GetSection("Login").Bind(o)""", true)]
     [InlineData("""Bind("Other", o)""", false)]
-    public async Task A_section_that_is_bound_to_the_options_holds_the_authority(string binding, bool isNeeded)
+    public async Task The_authority_is_read_from_the_section_that_is_bound_to_the_options(string binding, bool isNeeded)
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("gate", 1, image: "keycloak/keycloak:26")
-            .Program(
+            .AddProgram(
                 "desk",
                 $"builder.Services.AddAuthentication().AddJwtBearer(o => builder.Configuration.{binding});",
                 """app.MapGet("/", () => "yours").RequireAuthorization();""",
                 "",
                 "Microsoft.AspNetCore.Authentication.JwtBearer"
             )
-            .File("desk/appsettings.json", """{ "Login": { "Authority": "http://gate" } }""");
+            .AddFile("desk/appsettings.json", """{ "Login": { "Authority": "http://gate" } }""");
 
-        Assert.Equal(isNeeded, (await system.FindingAsync("SPOF7001"))?.NodeName == "gate");
+        Assert.Equal(isNeeded, (await system.GetFindingAsync("SPOF7001"))?.NodeName == "gate");
     }
 }

@@ -3,25 +3,27 @@ using static Spof.Tool.Tests.Joins.SmallSystem;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>A cluster goes on without one instance; what lives on that instance alone does not.</summary>
+/// <summary>
+/// Verifies that a cluster survives the failure of one instance, but anything that exists only on that instance does not.
+/// </summary>
 public sealed class LostInstanceTests
 {
     [Theory]
     [InlineData("mongodb://books-0.books/?directConnection=true", false)]
     [InlineData("mongodb://books-0.books,books-1.books/?replicaSet=rs", true)]
-    public async Task The_lost_instance_may_be_the_pod_that_a_client_is_bound_to(string text, bool survives)
+    public async Task The_failed_instance_may_be_the_pod_that_a_client_is_bound_to(string text, bool survives)
     {
         var system = new SmallSystem()
-            .Deploy("desk", 2, Variable("Books", text))
-            .Program(
+            .Deploy("desk", 2, FormatVariable("Books", text))
+            .AddProgram(
                 "desk",
                 "",
                 """app.MapGet("/", () => new MongoDB.Driver.MongoClient(builder.Configuration["Books"]).ListDatabaseNames());""",
                 "",
                 "MongoDB.Driver"
             )
-            .Object("v1", "Service", "books", "spec: { clusterIP: None, selector: { app: books }, ports: [{ port: 27017 }] }")
-            .Object(
+            .AddObject("v1", "Service", "books", "spec: { clusterIP: None, selector: { app: books }, ports: [{ port: 27017 }] }")
+            .AddObject(
                 "apps/v1",
                 "StatefulSet",
                 "books",
@@ -32,19 +34,19 @@ public sealed class LostInstanceTests
                   template: { metadata: { labels: { app: books } }, spec: { containers: [{ name: main, image: "mongo:8", args: [--replSet, rs] }] } }
                 """
             );
-        Assert.Equal(survives, await SurvivesOneOfAsync(system, "books"));
+        Assert.Equal(survives, await SurvivesInstanceFailureAsync(system, "books"));
     }
 
     [Theory]
     [InlineData("", false)]
     [InlineData("queue.SetQuorumQueue();", true)]
-    public async Task The_lost_instance_may_be_the_node_of_a_queue(string setting, bool survives)
+    public async Task The_failed_instance_may_be_the_node_of_a_queue(string setting, bool survives)
     {
         var system = new SmallSystem()
-            .Imports("desk", "MassTransit")
-            .Deploy("desk", 2, Variable("Post", "amqp://post"))
-            .Object("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", "spec: { replicas: 3 }")
-            .Program(
+            .AddUsings("desk", "MassTransit")
+            .Deploy("desk", 2, FormatVariable("Post", "amqp://post"))
+            .AddObject("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", "spec: { replicas: 3 }")
+            .AddProgram(
                 "desk",
                 $$"""
                 builder.Services.AddMassTransit(bus => bus.UsingRabbitMq((_, rabbit) =>
@@ -57,15 +59,15 @@ public sealed class LostInstanceTests
                 "record Returned;",
                 "MassTransit.RabbitMQ"
             );
-        Assert.Equal(survives, await SurvivesOneOfAsync(system, "post"));
+        Assert.Equal(survives, await SurvivesInstanceFailureAsync(system, "post"));
     }
 
-    private static async Task<bool> SurvivesOneOfAsync(SmallSystem files, string name)
+    private static async Task<bool> SurvivesInstanceFailureAsync(SmallSystem files, string name)
     {
         var system = (await files.ScanAsync()).System;
         var target = system.Targets.Single();
-        return !WhatIf
-            .Lose(system, target.Id, [new LostNode(target.Components.Single(c => c.Name == name).Id, 1)])
-            .Survives.IsEmpty;
+        return !FailureSimulator
+            .SimulateFailure(system, target.Id, [new FailedNode(target.Components.Single(c => c.Name == name).Id, 1)])
+            .SurvivingEntryPointIds.IsEmpty;
     }
 }

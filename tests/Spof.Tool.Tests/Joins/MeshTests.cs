@@ -1,6 +1,6 @@
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>A desk calls the Service "loans", behind which run three old instances and one new.</summary>
+/// <summary>The "desk" service calls the Service "loans", which is backed by three old instances and one new instance.</summary>
 public sealed class MeshTests
 {
     private const string Istio = "networking.istio.io/v1";
@@ -8,10 +8,10 @@ public sealed class MeshTests
     private const string New = "destination: { host: loans.default.svc.cluster.local, subset: new }";
 
     private readonly SmallSystem _system = new SmallSystem()
-        .Program("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("http://loans/due"));""")
+        .AddProgram("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("http://loans/due"));""")
         .Deploy("desk", 2)
-        .Object("v1", "Service", "loans", "spec: { selector: { app: loans }, ports: [{ port: 80 }] }")
-        .Object(
+        .AddObject("v1", "Service", "loans", "spec: { selector: { app: loans }, ports: [{ port: 80 }] }")
+        .AddObject(
             Istio,
             "DestinationRule",
             "loans",
@@ -23,8 +23,8 @@ public sealed class MeshTests
         foreach (var (age, count) in new[] { ("old", 3), ("new", 1) })
         {
             _system
-                .Object("v1", "Service", age, $$"""spec: { selector: { age: {{age}} }, ports: [{ port: 80 }] }""")
-                .Object(
+                .AddObject("v1", "Service", age, $$"""spec: { selector: { age: {{age}} }, ports: [{ port: 80 }] }""")
+                .AddObject(
                     "apps/v1",
                     "Deployment",
                     age,
@@ -47,20 +47,22 @@ public sealed class MeshTests
     )]
     [InlineData($"{{ match: [{{ uri: {{ prefix: /due }} }}], route: [{{ {New} }}] }}, {{ route: [{{ {Old} }}] }}", "new")]
     [InlineData($"{{ match: [{{ uri: {{ prefix: /paid }} }}], route: [{{ {New} }}] }}, {{ route: [{{ {Old} }}] }}", "")]
-    public async Task A_call_needs_the_subsets_that_its_route_leads_to(string rules, string points) =>
+    public async Task A_call_requires_the_subsets_that_its_route_targets(string rules, string points) =>
         Assert.Equal(
             points,
-            await PointsAsync(_system.Object(Istio, "VirtualService", "loans", $"spec: {{ hosts: [loans], http: [{rules}] }}"))
+            await GetSinglePointsAsync(
+                _system.AddObject(Istio, "VirtualService", "loans", $"spec: {{ hosts: [loans], http: [{rules}] }}")
+            )
         );
 
     [Theory]
     [InlineData("", "new")]
     [InlineData("failover.linkerd.io/controlled-by: linkerd-failover", "")]
-    public async Task A_split_fails_over_only_where_something_moves_its_weights(string labels, string points) =>
+    public async Task A_traffic_split_fails_over_only_if_a_controller_adjusts_its_weights(string labels, string points) =>
         Assert.Equal(
             points,
-            await PointsAsync(
-                _system.Object(
+            await GetSinglePointsAsync(
+                _system.AddObject(
                     "split.smi-spec.io/v1alpha2",
                     "TrafficSplit",
                     "loans",
@@ -73,14 +75,11 @@ public sealed class MeshTests
     [Theory]
     [InlineData("loans", "new")]
     [InlineData("old", "")]
-    public async Task A_route_of_the_Gateway_API_takes_the_calls_of_the_Service_that_is_its_parent(
-        string parent,
-        string points
-    ) =>
+    public async Task A_Gateway_API_route_handles_the_calls_to_its_parent_Service(string parent, string points) =>
         Assert.Equal(
             points,
-            await PointsAsync(
-                _system.Object(
+            await GetSinglePointsAsync(
+                _system.AddObject(
                     "gateway.networking.k8s.io/v1",
                     "HTTPRoute",
                     "loans",
@@ -95,29 +94,29 @@ public sealed class MeshTests
     public async Task Retries_of_the_gateway_and_of_the_mesh_multiply(int retries, bool isStorm)
     {
         _system
-            .Object(
+            .AddObject(
                 Istio,
                 "VirtualService",
                 "door",
                 "spec: { hosts: ['*'], gateways: [door], http: [{ retries: { attempts: 3 }, route: [{ destination: { host: desk } }] }] }"
             )
-            .Object(
+            .AddObject(
                 Istio,
                 "VirtualService",
                 "loans",
                 $$"""spec: { hosts: [loans], http: [{ retries: { attempts: {{retries}} }, route: [{ {{Old}} }] }] }"""
             );
-        Assert.Equal(isStorm, await _system.FindingAsync("SPOF7020") is not null);
+        Assert.Equal(isStorm, await _system.GetFindingAsync("SPOF7020") is not null);
     }
 
     [Theory]
     [InlineData(10, "new")]
     [InlineData(0, "")]
-    public async Task A_profile_of_Linkerd_splits_calls(int weight, string points) =>
+    public async Task A_Linkerd_profile_splits_calls(int weight, string points) =>
         Assert.Equal(
             points,
-            await PointsAsync(
-                _system.Object(
+            await GetSinglePointsAsync(
+                _system.AddObject(
                     "linkerd.io/v1alpha2",
                     "ServiceProfile",
                     "loans.default.svc.cluster.local",
@@ -129,24 +128,24 @@ public sealed class MeshTests
     [Theory]
     [InlineData("5", true)]
     [InlineData("0.2", false)]
-    public async Task Retries_of_a_profile_multiply_as_far_as_their_budget_lets_them(string ratio, bool isStorm)
+    public async Task Retries_of_a_profile_multiply_up_to_their_retry_budget(string ratio, bool isStorm)
     {
         _system
-            .Object(
+            .AddObject(
                 Istio,
                 "VirtualService",
                 "door",
                 "spec: { hosts: ['*'], gateways: [door], http: [{ retries: { attempts: 3 }, route: [{ destination: { host: desk } }] }] }"
             )
-            .Object(
+            .AddObject(
                 "linkerd.io/v1alpha2",
                 "ServiceProfile",
                 "loans.default.svc.cluster.local",
                 $$"""spec: { retryBudget: { retryRatio: {{ratio}} }, routes: [{ condition: { pathRegex: '/due.*' }, isRetryable: true }] }"""
             );
-        Assert.Equal(isStorm, await _system.FindingAsync("SPOF7020") is not null);
+        Assert.Equal(isStorm, await _system.GetFindingAsync("SPOF7020") is not null);
     }
 
-    private static async Task<string> PointsAsync(SmallSystem system) =>
-        string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName));
+    private static async Task<string> GetSinglePointsAsync(SmallSystem system) =>
+        string.Join(' ', (await system.GetSinglePointsAsync()).Select(f => f.NodeName));
 }

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Single instances that hardly anybody would double are notes; their neighbours are not.</summary>
+/// <summary>Verifies that only single instances that are rarely replicated in practice are reported as notes.</summary>
 public sealed class MinorLossTests
 {
     private const string Lasting = """await channel.QueueDeclareAsync("due", true, false, false);""";
@@ -11,14 +11,14 @@ public sealed class MinorLossTests
     [InlineData(Lasting, "", true)]
     [InlineData("""await channel.QueueDeclareAsync("due", durable: true, autoDelete: false);""", "", false)]
     [InlineData(Lasting, """app.MapGet("/due", () => 1);""", false)]
-    public async Task A_worker_whose_queue_waits_for_it_is_a_note(string declare, string routes, bool isNote)
+    public async Task A_worker_whose_queue_buffers_its_messages_is_a_note(string declare, string routes, bool isNote)
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("clerk", 1)
             .Deploy("queue", 1, image: "rabbitmq:4")
-            .Imports("clerk", "RabbitMQ.Client")
-            .Program(
+            .AddUsings("clerk", "RabbitMQ.Client")
+            .AddProgram(
                 "clerk",
                 "builder.Services.AddHostedService<Due>();",
                 routes,
@@ -35,30 +35,30 @@ public sealed class MinorLossTests
                 """,
                 "RabbitMQ.Client"
             )
-            .Object(
+            .AddObject(
                 "v1",
                 "Service",
                 "open",
                 "spec: { type: NodePort, selector: { app: " + (routes == "" ? "desk" : "clerk") + " }, ports: [{ port: 80 }] }"
             );
 
-        var notes = (await system.SinglePointsAsync()).ToDictionary(f => f.NodeName, f => f.Level == FindingLevel.Note);
+        var notes = (await system.GetSinglePointsAsync()).ToDictionary(f => f.NodeName, f => f.Level == FindingLevel.Note);
         Assert.Equal((isNote, false), (notes["clerk"], notes["queue"]));
     }
 
     [Fact]
-    public async Task A_worker_that_only_sends_has_no_work_that_waits()
+    public async Task A_worker_that_only_sends_has_no_buffered_work()
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("clock", 1)
             .Deploy("queue", 1, image: "rabbitmq:4")
-            .Imports("clock", "RabbitMQ.Client")
-            .File(
+            .AddUsings("clock", "RabbitMQ.Client")
+            .AddFile(
                 "clock/Unused.cs",
                 """class Unused { Task Take(IChannel channel) => channel.BasicConsumeAsync("due", false, null); }"""
             )
-            .Program(
+            .AddProgram(
                 "clock",
                 "builder.Services.AddHostedService<Tick>();",
                 "",
@@ -71,7 +71,7 @@ public sealed class MinorLossTests
                 "RabbitMQ.Client"
             );
 
-        Assert.Equal(FindingLevel.Warning, (await system.SinglePointsAsync()).Single(f => f.NodeName == "clock").Level);
+        Assert.Equal(FindingLevel.Warning, (await system.GetSinglePointsAsync()).Single(f => f.NodeName == "clock").Level);
     }
 
     [Theory]
@@ -80,7 +80,7 @@ public sealed class MinorLossTests
     [InlineData("pubsub.mqtt3", "", false)]
     [InlineData("pubsub.kafka", "", true, "/")]
     [InlineData("pubsub.kafka", "", false, "/loans")]
-    public async Task With_Dapr_the_component_decides_whether_messages_wait(
+    public async Task With_Dapr_the_component_determines_whether_messages_are_buffered(
         string type,
         string more,
         bool isNote,
@@ -89,15 +89,15 @@ public sealed class MinorLossTests
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
-            .Dapr("clerk", 1)
+            .DeployWithDapr("clerk", 1)
             .Deploy("queue", 1, image: "rabbitmq:4")
-            .Object(
+            .AddObject(
                 "dapr.io/v1alpha1",
                 "Component",
                 "bus",
                 $"spec: {{ type: {type}, metadata: [{{ name: host, value: 'amqp://queue' }}{more}] }}"
             )
-            .Program(
+            .AddProgram(
                 "clerk",
                 "",
                 """app.MapPost("/due", () => 1).WithTopic("bus", "due");"""
@@ -106,27 +106,27 @@ public sealed class MinorLossTests
                 "Dapr.AspNetCore"
             );
 
-        Assert.Equal(isNote, (await system.SinglePointsAsync()).Single(f => f.NodeName == "clerk").Level == FindingLevel.Note);
+        Assert.Equal(isNote, (await system.GetSinglePointsAsync()).Single(f => f.NodeName == "clerk").Level == FindingLevel.Note);
     }
 
     [Theory]
     [InlineData("status", "HealthChecksUI__HealthChecks__0__Name", true)]
     [InlineData("status", "Title", false)]
     [InlineData("shop", "HealthChecksUI__HealthChecks__0__Name", false)]
-    public async Task The_page_of_health_checks_is_a_tool_of_operators(string name, string variable, bool isNote)
+    public async Task A_health_check_dashboard_is_an_operations_tool(string name, string variable, bool isNote)
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
-            .Deploy(name, 1, SmallSystem.Variable(variable, "Desk"))
-            .Program(name, "", """app.MapGet("/", () => 1);""")
-            .Object(
+            .Deploy(name, 1, SmallSystem.FormatVariable(variable, "Desk"))
+            .AddProgram(name, "", """app.MapGet("/", () => 1);""")
+            .AddObject(
                 "v1",
                 "Service",
                 "open",
                 $"spec: {{ type: LoadBalancer, selector: {{ app: {name} }}, ports: [{{ port: 80 }}] }}"
             );
 
-        Assert.Equal(isNote, Assert.Single(await system.SinglePointsAsync()).Level == FindingLevel.Note);
+        Assert.Equal(isNote, Assert.Single(await system.GetSinglePointsAsync()).Level == FindingLevel.Note);
     }
 
     [Theory]
@@ -137,7 +137,7 @@ public sealed class MinorLossTests
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("mail", 1, image: image)
-            .Program(
+            .AddProgram(
                 "desk",
                 "",
                 """app.MapGet("/", () => 1);""",
@@ -147,6 +147,6 @@ public sealed class MinorLossTests
                 "Quartz"
             );
 
-        Assert.Equal(isNote, Assert.Single(await system.SinglePointsAsync()).Level == FindingLevel.Note);
+        Assert.Equal(isNote, Assert.Single(await system.GetSinglePointsAsync()).Level == FindingLevel.Note);
     }
 }

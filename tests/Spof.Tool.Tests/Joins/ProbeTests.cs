@@ -4,7 +4,7 @@ using static Spof.Tool.Tests.Joins.SmallSystem;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>A probe, the checks that its page runs, and what those ask.</summary>
+/// <summary>Tests a probe, the health checks that its endpoint runs, and their dependencies.</summary>
 public sealed class ProbeTests
 {
     private const string Live = "livenessProbe: { httpGet: { path: /well, port: 80 } }";
@@ -14,12 +14,12 @@ public sealed class ProbeTests
     private const string Optional =
         """async (Covers covers) => { try { return await covers.GetAsync(); } catch (Exception) { return "plain"; } }""";
 
-    private static SmallSystem Desk(string probe, string check, string options, string route, string path = "\"/well\"") =>
+    private static SmallSystem CreateDesk(string probe, string check, string options, string route, string path = "\"/well\"") =>
         new SmallSystem()
-            .Imports("desk", "Microsoft.Extensions.Diagnostics.HealthChecks")
-            .Deploy("desk", 2, Variable("Covers", "http://covers") + ", " + probe)
+            .AddUsings("desk", "Microsoft.Extensions.Diagnostics.HealthChecks")
+            .Deploy("desk", 2, FormatVariable("Covers", "http://covers") + ", " + probe)
             .Deploy("covers", 1)
-            .Program(
+            .AddProgram(
                 "desk",
                 $"""
                 builder.Services.AddHttpClient<Covers>(c => c.BaseAddress = new Uri(builder.Configuration["Covers"]!));
@@ -56,13 +56,13 @@ public sealed class ProbeTests
     public async Task A_probe_that_checks_one_more_dependency_is_worse()
     {
         const string Second = """.AddCheck<PaymentCheck>("payments")""";
-        var before = await Desk(Live, Tagged, "", Needed).ScanAsync(SpofSettings.Default);
-        var after = await Desk(Live, Tagged + Second, "", Needed).ScanAsync(SpofSettings.Default);
+        var before = await CreateDesk(Live, Tagged, "", Needed).ScanAsync(SpofSettings.Default);
+        var after = await CreateDesk(Live, Tagged + Second, "", Needed).ScanAsync(SpofSettings.Default);
 
-        Assert.Contains(Comparison.Compare(after, BaselineBuilder.Build(before)).Changes!.Findings, c =>
-            c is { RuleId: "SPOF7009", Kind: ChangeKind.Worse }
+        Assert.Contains(BaselineComparison.Compare(after, BaselineBuilder.Build(before)).Changes!.Findings, c =>
+            c is { RuleId: "SPOF7009", Kind: FindingChangeKind.Worse }
         );
-        Assert.DoesNotContain(Comparison.Compare(before, BaselineBuilder.Build(after)).Changes!.Findings, c =>
+        Assert.DoesNotContain(BaselineComparison.Compare(before, BaselineBuilder.Build(after)).Changes!.Findings, c =>
             c.RuleId == "SPOF7009"
         );
     }
@@ -96,19 +96,19 @@ public sealed class ProbeTests
         null
     )]
     [InlineData(Ready, """AddUrlGroup(new Uri("http://elsewhere"))""", "", Optional, null)]
-    public async Task A_probe_is_reported_where_it_fails_with_a_dependency(
+    public async Task A_probe_is_reported_if_it_fails_with_a_dependency(
         string probe,
         string check,
         string options,
         string route,
         FindingLevel? level
-    ) => Assert.Equal(level, (await Desk(probe, check, options, route).FindingAsync("SPOF7009"))?.Level);
+    ) => Assert.Equal(level, (await CreateDesk(probe, check, options, route).GetFindingAsync("SPOF7009"))?.Level);
 
     [Theory]
     [InlineData("", 1)]
     [InlineData(Ready, 2)]
-    public async Task What_a_probe_asks_stops_the_routes_that_do_not_ask_it_too(string probe, int stopped) =>
-        Assert.Equal(stopped, Assert.Single(await Desk(probe, Tagged, "", Needed).SinglePointsAsync()).Stops.Length);
+    public async Task A_probe_dependency_also_takes_down_routes_that_do_not_use_it(string probe, int stopped) =>
+        Assert.Equal(stopped, Assert.Single(await CreateDesk(probe, Tagged, "", Needed).GetSinglePointsAsync()).Stops.Length);
 
     [Theory]
     [InlineData("\"/well\"", "")]
@@ -117,9 +117,9 @@ public sealed class ProbeTests
         """app.Configuration["Page"]!""",
         "a probe calls /well, and the code does not show the path of its health check endpoint"
     )]
-    public async Task A_probe_whose_page_is_not_found_is_not_known_to_ask_nothing(string path, string reason)
+    public async Task A_probe_whose_endpoint_is_not_found_has_unknown_dependencies(string path, string reason)
     {
-        var target = (await Desk(Live, Tagged, "", Needed, path).ScanAsync()).System.Targets[0];
+        var target = (await CreateDesk(Live, Tagged, "", Needed, path).ScanAsync()).System.Targets[0];
         Assert.Equal(
             reason,
             string.Concat(target.Unknowns.Concat(target.Dependencies.SelectMany(d => d.Unknowns)).Select(u => u.Reason))

@@ -2,15 +2,17 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Two backends, "a" and "b", are redundant, in part or not at all, as the proxy before them is set up.</summary>
+/// <summary>
+/// Verifies that the proxy configuration determines whether the backends "a" and "b" are fully, partly or not redundant.
+/// </summary>
 public sealed class ProxyFailoverTests
 {
     private const string Partly = "in part";
 
-    private static SmallSystem Behind(string image, string path, string text) =>
+    private static SmallSystem CreateSystemBehindProxy(string image, string path, string text) =>
         new SmallSystem()
-            .File("proxy.conf", text)
-            .File(
+            .AddFile("proxy.conf", text)
+            .AddFile(
                 "compose.yaml",
                 $$"""
                 services:
@@ -20,12 +22,14 @@ public sealed class ProxyFailoverTests
                 """
             );
 
-    /// <summary>The backends that are needed each by itself.</summary>
-    private static async Task<string> VerdictAsync(SmallSystem system)
+    /// <summary>Returns the backends that are individually required.</summary>
+    private static async Task<string> GetRequiredBackendsAsync(SmallSystem system)
     {
         var assessment = await system.ScanAsync();
         var findings = assessment.Findings;
-        var needed = findings.Where(f => f is { RuleId: "SPOF7001", Verdict: Verdict.Certain, NodeName: "a" or "b" }).ToArray();
+        var needed = findings
+            .Where(f => f is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain, NodeName: "a" or "b" })
+            .ToArray();
         Assert.All(needed, f => Assert.DoesNotContain("instances", f.Fix, StringComparison.Ordinal));
         Assert.Equal(
             needed.Select(f => f.NodeId).Order(),
@@ -40,7 +44,8 @@ public sealed class ProxyFailoverTests
     [Fact]
     public async Task Advice_for_backends_on_one_host_changes_the_proxy_and_then_separates_them()
     {
-        var scan = await Behind("caddy", "/etc/caddy/Caddyfile", ":80 {\n reverse_proxy a:80 b:80\n}\n").ScanAsync();
+        var scan = await CreateSystemBehindProxy("caddy", "/etc/caddy/Caddyfile", ":80 {\n reverse_proxy a:80 b:80\n}\n")
+            .ScanAsync();
 
         Assert.Matches(
             @"^Add 'health_uri'.*\. Then move the backends to separate hosts",
@@ -55,8 +60,8 @@ public sealed class ProxyFailoverTests
     public async Task Nginx(string settings, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
                     "nginx",
                     "/etc/nginx/conf.d/site.conf",
                     $"upstream both {{ server a; server b; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; {settings} }} }}"
@@ -75,8 +80,8 @@ public sealed class ProxyFailoverTests
     public async Task HAProxy(string option, string a, string b, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
                     "haproxy",
                     "/usr/local/etc/haproxy/haproxy.cfg",
                     $"listen web\n mode http\n bind :80\n {option}\n server a a:80 {a}\n server b b:80 {b}\n"
@@ -95,8 +100,12 @@ public sealed class ProxyFailoverTests
     public async Task Caddy(string settings, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind("caddy", "/etc/caddy/Caddyfile", $":80 {{\nreverse_proxy a:80 b:80 {{\n{settings}\n}}\n}}\n")
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
+                    "caddy",
+                    "/etc/caddy/Caddyfile",
+                    $":80 {{\nreverse_proxy a:80 b:80 {{\n{settings}\n}}\n}}\n"
+                )
             )
         );
 
@@ -111,16 +120,16 @@ public sealed class ProxyFailoverTests
     public async Task Yarp(string settings, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind("acme/door", "/unused", "")
-                    .Program(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy("acme/door", "/unused", "")
+                    .AddProgram(
                         "door",
                         """builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection("ReverseProxy"));""",
                         "app.MapReverseProxy();",
                         "",
                         "Yarp.ReverseProxy"
                     )
-                    .File(
+                    .AddFile(
                         "door/appsettings.json",
                         $$"""
                         { "ReverseProxy": {
@@ -134,30 +143,34 @@ public sealed class ProxyFailoverTests
     [Theory]
     [InlineData("proxy_pass http://a;", true)]
     [InlineData("resolver 127.0.0.11; set $to a; proxy_pass http://$to;", false)]
-    public async Task Nginx_needs_the_names_that_it_looks_up_when_it_starts(string pass, bool isNeeded)
+    public async Task Nginx_requires_the_names_that_it_resolves_at_startup(string pass, bool isNeeded)
     {
-        var assessment = await Behind("nginx", "/etc/nginx/conf.d/site.conf", $"server {{ listen 80; location / {{ {pass} }} }}")
+        var assessment = await CreateSystemBehindProxy(
+                "nginx",
+                "/etc/nginx/conf.d/site.conf",
+                $"server {{ listen 80; location / {{ {pass} }} }}"
+            )
             .ScanAsync();
-        Assert.Equal(isNeeded, assessment.System.Targets[0].Dependencies.Any(d => d.Phase == Phase.Startup));
+        Assert.Equal(isNeeded, assessment.System.Targets[0].Dependencies.Any(d => d.Phase == UsagePhases.Startup));
     }
 
     [Theory]
     [InlineData("Production", "")]
     [InlineData("Staging", "a b")]
-    public async Task Yarp_has_the_checks_of_its_environment(string environment, string verdict) =>
+    public async Task Yarp_uses_the_health_checks_of_its_environment(string environment, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
+            await GetRequiredBackendsAsync(
                 new SmallSystem()
                     .Deploy("desk", 2)
                     .Deploy("a", 1)
                     .Deploy("b", 1)
-                    .Program("desk", "builder.Services.AddReverseProxy();", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
-                    .File(
+                    .AddProgram("desk", "builder.Services.AddReverseProxy();", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
+                    .AddFile(
                         $"desk/appsettings.{environment}.json",
                         """{ "ReverseProxy": { "Clusters": { "both": { "HealthCheck": { "Active": { "Enabled": true } } } } } }"""
                     )
-                    .File(
+                    .AddFile(
                         "desk/appsettings.json",
                         """
                         { "ReverseProxy": {
@@ -171,17 +184,17 @@ public sealed class ProxyFailoverTests
     [Theory]
     [InlineData("max_fails=0", "a b")]
     [InlineData("", Partly)]
-    public async Task Nginx_that_neither_tries_again_nor_counts_failures_needs_each(string server, string verdict) =>
+    public async Task Nginx_without_retries_or_failure_counting_requires_every_backend(string server, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
+            await GetRequiredBackendsAsync(
                 new SmallSystem()
-                    .File(
+                    .AddFile(
                         "compose.yaml",
                         "services:\n  door: { build: ., ports: ['80:80'] }\n  a: { image: acme/a }\n  b: { image: acme/b }"
                     )
-                    .File("Dockerfile", "FROM nginx\nCOPY sites/*.conf /etc/nginx/conf.d/")
-                    .File(
+                    .AddFile("Dockerfile", "FROM nginx\nCOPY sites/*.conf /etc/nginx/conf.d/")
+                    .AddFile(
                         "sites/one.conf",
                         $"upstream both {{ server a {server}; server b {server}; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; proxy_next_upstream off; }} }}"
                     )
@@ -199,8 +212,8 @@ public sealed class ProxyFailoverTests
     public async Task Traefik(string service, string middleware, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
                     "traefik",
                     "/etc/traefik/routes.yml",
                     $$"""
@@ -220,10 +233,10 @@ public sealed class ProxyFailoverTests
     [Theory]
     [InlineData("true", "door")]
     [InlineData("false", "a door")]
-    public async Task Containers_whose_labels_name_one_service_of_Traefik_stand_in_for_each_other(string isEnabled, string needed)
+    public async Task Containers_labeled_with_the_same_Traefik_service_are_redundant(string isEnabled, string needed)
     {
         var found = await new SmallSystem()
-            .File(
+            .AddFile(
                 "compose.yaml",
                 $$"""
                 services:
@@ -232,7 +245,7 @@ public sealed class ProxyFailoverTests
                   b: { image: acme/b, labels: { traefik.enable: '{{isEnabled}}', traefik.http.services.shop.loadbalancer.server.port: 80 } }
                 """
             )
-            .SinglePointsAsync();
+            .GetSinglePointsAsync();
 
         Assert.Equal(needed, string.Join(' ', found.Select(f => f.NodeName)));
     }
@@ -244,8 +257,8 @@ public sealed class ProxyFailoverTests
     public async Task Envoy(string setting, int priority, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
                     "envoyproxy/envoy",
                     "/etc/envoy/envoy.yaml",
                     $$"""
@@ -269,8 +282,8 @@ public sealed class ProxyFailoverTests
     public async Task Apache(string setting, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
                     "httpd",
                     "/usr/local/apache2/conf/httpd.conf",
                     $"<Proxy \"balancer://both\">\nBalancerMember http://a {setting}\nBalancerMember http://b {setting}\n</Proxy>\nProxyPass / balancer://both/"
@@ -285,8 +298,8 @@ public sealed class ProxyFailoverTests
     public async Task Varnish(string director, string probe, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
-                Behind(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
                     "varnish",
                     "/etc/varnish/default.vcl",
                     $$"""
@@ -300,11 +313,11 @@ public sealed class ProxyFailoverTests
         );
 
     [Fact]
-    public async Task A_host_list_of_PgBouncer_is_no_failover() =>
+    public async Task A_PgBouncer_host_list_does_not_provide_failover() =>
         Assert.Equal(
             Partly,
-            await VerdictAsync(
-                Behind(
+            await GetRequiredBackendsAsync(
+                CreateSystemBehindProxy(
                     "pgbouncer",
                     "/etc/pgbouncer/pgbouncer.ini",
                     "[databases]\nshop = host=a,b password=x\n[pgbouncer]\nlisten_port = 80"
@@ -316,13 +329,13 @@ public sealed class ProxyFailoverTests
     public async Task A_configuration_that_passes_through_a_build_stage_is_read() =>
         Assert.Contains(
             await new SmallSystem()
-                .File("compose.yaml", "services: { door: { build: door, ports: ['80:80'] }, desk: { image: acme/desk } }")
-                .File(
+                .AddFile("compose.yaml", "services: { door: { build: door, ports: ['80:80'] }, desk: { image: acme/desk } }")
+                .AddFile(
                     "door/Dockerfile",
                     "FROM node AS pages\nWORKDIR /src\nCOPY . .\nFROM nginx\nCOPY --from=pages /src/site.conf /etc/nginx/conf.d/"
                 )
-                .File("door/site.conf", "server { listen 80; location / { proxy_pass http://desk; } }")
-                .SinglePointsAsync(),
+                .AddFile("door/site.conf", "server { listen 80; location / { proxy_pass http://desk; } }")
+                .GetSinglePointsAsync(),
             f => f.NodeName == "desk"
         );
 
@@ -333,7 +346,7 @@ public sealed class ProxyFailoverTests
     public async Task Traefik_chooses_among_the_replicas_of_one_service(int replicas, string check, string verdict)
     {
         var scan = await new SmallSystem()
-            .File(
+            .AddFile(
                 "compose.yaml",
                 $$"""
                 services:
@@ -360,13 +373,13 @@ public sealed class ProxyFailoverTests
     public async Task Envoy_chooses_among_the_replicas_of_one_service(string check, string verdict) =>
         Assert.Equal(
             verdict,
-            await VerdictAsync(
+            await GetRequiredBackendsAsync(
                 new SmallSystem()
-                    .File(
+                    .AddFile(
                         "compose.yaml",
                         "services:\n  door: { image: envoyproxy/envoy, ports: ['80:80'], volumes: ['./proxy.conf:/etc/envoy/envoy.yaml'] }\n  a: { image: acme/a, deploy: { replicas: 2 } }"
                     )
-                    .File(
+                    .AddFile(
                         "proxy.conf",
                         $$"""
                         static_resources:

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>What the library of a cloud or a vendor does by itself counts, until the program may set something else.</summary>
+/// <summary>Verifies that the defaults of a cloud or vendor SDK apply unless the program might override them.</summary>
 public sealed class SdkDefaultTests
 {
     [Theory]
@@ -20,11 +20,11 @@ public sealed class SdkDefaultTests
         null,
         false
     )]
-    public async Task Retries_and_waits_are_those_of_the_library(string package, string handler, int? retries, bool isUnlimited)
+    public async Task Retries_and_timeouts_use_the_SDK_defaults(string package, string handler, int? retries, bool isUnlimited)
     {
         var scan = await new SmallSystem()
-            .Program("desk", "", $"app.MapGet(\"/\", () => {handler});", "", package)
-            .Imports("desk", package == "Stripe.net" ? "Stripe" : "Amazon.S3")
+            .AddProgram("desk", "", $"app.MapGet(\"/\", () => {handler});", "", package)
+            .AddUsings("desk", package == "Stripe.net" ? "Stripe" : "Amazon.S3")
             .Deploy("desk", 2)
             .ScanAsync();
 
@@ -38,7 +38,7 @@ public sealed class SdkDefaultTests
     [InlineData("SearchAsync<string>()", "return answer.Total;", true)]
     [InlineData("ExecuteAsync(new RestRequest())", "return answer.IsSuccessful ? 1 : 0;", false)]
     [InlineData("GetAsync(new RestRequest())", "return answer.IsSuccessful ? 1 : 0;", true)]
-    public async Task A_failure_that_stands_in_the_answer_is_handled_without_a_catch(string call, string then, bool stops)
+    public async Task A_failure_returned_in_the_response_is_handled_without_a_catch(string call, string then, bool stops)
     {
         var (client, package) = call.StartsWith("Search", StringComparison.Ordinal)
             ? ("ElasticsearchClient", "Elastic.Clients.Elasticsearch")
@@ -46,8 +46,8 @@ public sealed class SdkDefaultTests
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("finder", 1)
-            .Imports("desk", package)
-            .Program(
+            .AddUsings("desk", package)
+            .AddProgram(
                 "desk",
                 $"""builder.Services.AddSingleton(new {client}(new Uri("http://finder")));""",
                 $$"""app.MapGet("/", async ({{client}} c) => { var answer = await c.{{call}}; {{then}} });""",
@@ -55,22 +55,22 @@ public sealed class SdkDefaultTests
                 package
             );
 
-        Assert.Equal(stops, (await system.SinglePointsAsync()).Length > 0);
+        Assert.Equal(stops, (await system.GetSinglePointsAsync()).Length > 0);
     }
 
     [Theory]
-    [InlineData("", Verdict.Certain)]
-    [InlineData("client.AddStandardResilienceHandler(o => o.Retry.UseBudgetedRetries());", Verdict.Possible)]
+    [InlineData("", OutageCertainty.Certain)]
+    [InlineData("client.AddStandardResilienceHandler(o => o.Retry.UseBudgetedRetries());", OutageCertainty.Possible)]
     [InlineData("client.AddStandardResilienceHandler();", null)]
-    public async Task Only_a_retry_turns_to_another_endpoint_of_service_discovery(string handler, Verdict? verdict)
+    public async Task Only_a_retry_switches_to_another_service_discovery_endpoint(string handler, OutageCertainty? verdict)
     {
         var scan = await new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("north", 1)
             .Deploy("south", 1)
-            .Imports("desk", "Microsoft.Extensions.Http.Resilience")
-            .File("desk/appsettings.json", """{ "Services": { "stock": { "http": ["http://north", "http://south"] } } }""")
-            .Program(
+            .AddUsings("desk", "Microsoft.Extensions.Http.Resilience")
+            .AddFile("desk/appsettings.json", """{ "Services": { "stock": { "http": ["http://north", "http://south"] } } }""")
+            .AddProgram(
                 "desk",
                 $"""var client = builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("http://stock")); {handler} client.AddServiceDiscovery();""",
                 """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""",

@@ -4,24 +4,24 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Programs with the manifests that deploy them, written to a folder and scanned.</summary>
+/// <summary>Builds programs and their deployment manifests, writes them to a folder, and scans them.</summary>
 internal sealed class SmallSystem
 {
     private readonly Dictionary<string, string> _files = [];
 
-    public SmallSystem File(string path, string text)
+    public SmallSystem AddFile(string path, string text)
     {
         _files[path] = text;
         return this;
     }
 
-    /// <summary>A web project; each package as "Id@version".</summary>
-    public SmallSystem Program(string name, string setup, string routes, string types = "", params string[] packages) =>
-        File(
+    /// <summary>Adds a web project. Each package is specified as "Id@version".</summary>
+    public SmallSystem AddProgram(string name, string setup, string routes, string types = "", params string[] packages) =>
+        AddFile(
                 $"{name}/Program.cs",
                 $"var builder = WebApplication.CreateBuilder(args);\n{setup}\nvar app = builder.Build();\n{routes}\napp.Run();\n{types}"
             )
-            .File(
+            .AddFile(
                 $"{name}/{name}.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -35,12 +35,15 @@ internal sealed class SmallSystem
                 """
             );
 
-    public SmallSystem Imports(string program, params string[] namespaces) =>
-        File($"{program}/Usings.cs", string.Concat(namespaces.Select(n => $"global using {n};\n")));
+    public SmallSystem AddUsings(string program, params string[] namespaces) =>
+        AddFile($"{program}/Usings.cs", string.Concat(namespaces.Select(n => $"global using {n};\n")));
 
-    /// <summary>A Deployment with its Service, which is public for "desk". More of the container and of the pod is given as entries of a flow mapping.</summary>
+    /// <summary>
+    /// Adds a Deployment and its Service, which is public for "desk". Additional container and pod fields are specified as flow
+    /// mapping entries.
+    /// </summary>
     public SmallSystem Deploy(string name, int replicas, string container = "", string pod = "", string? image = null) =>
-        File(
+        AddFile(
             $"k8s/{name}.yaml",
             $$"""
             apiVersion: apps/v1
@@ -62,32 +65,32 @@ internal sealed class SmallSystem
             """
         );
 
-    /// <summary>The same with a sidecar of Dapr.</summary>
-    public SmallSystem Dapr(string name, int replicas) =>
+    /// <summary>Adds a Deployment and its Service, with a Dapr sidecar.</summary>
+    public SmallSystem DeployWithDapr(string name, int replicas) =>
         Deploy(name, replicas)
-            .File(
+            .AddFile(
                 $"k8s/{name}.yaml",
                 _files[$"k8s/{name}.yaml"]
                     .Replace("{ labels:", $"{{ annotations: {{ dapr.io/enabled: 'true', dapr.io/app-id: {name} }}, labels:")
             );
 
-    public SmallSystem Object(string version, string kind, string name, string body, string labels = "") =>
-        File(
+    public SmallSystem AddObject(string version, string kind, string name, string body, string labels = "") =>
+        AddFile(
             $"k8s/{kind}-{name}.yaml",
             $"apiVersion: {version}\nkind: {kind}\nmetadata: {{ name: {name}, labels: {{ {labels} }} }}\n{body}\n"
         );
 
-    /// <summary>The entry of a container that sets one variable.</summary>
-    public static string Variable(string name, string value) =>
+    /// <summary>Returns the container entry that sets one environment variable.</summary>
+    public static string FormatVariable(string name, string value) =>
         $"env: [{{ name: {name}, value: {JsonSerializer.Serialize(value)} }}]";
 
     public TemporaryFolder WriteTo(TemporaryFolder folder, string below) =>
-        _files.Aggregate(folder, (all, file) => all.With(Path.Join(below, file.Key), file.Value));
+        _files.Aggregate(folder, (all, file) => all.WithFile(Path.Join(below, file.Key), file.Value));
 
     public async Task<Assessment> ScanAsync(SpofSettings? settings = null)
     {
         using var folder = WriteTo(new TemporaryFolder(), "");
-        var assessment = await Scan.RunAsync(
+        var assessment = await ScanPipeline.RunAsync(
             new ScanRequest
             {
                 Folder = folder.Root,
@@ -101,13 +104,14 @@ internal sealed class SmallSystem
         return assessment;
     }
 
-    public async Task<Finding?> FindingAsync(string rule) => (await ScanAsync()).Findings.SingleOrDefault(f => f.RuleId == rule);
+    public async Task<Finding?> GetFindingAsync(string rule) =>
+        (await ScanAsync()).Findings.SingleOrDefault(f => f.RuleId == rule);
 
-    /// <summary>Findings about what certainly stops an entry point by itself, in the order of their names.</summary>
-    public async Task<Finding[]> SinglePointsAsync() =>
+    /// <summary>Returns the findings for definite single points of failure, ordered by name.</summary>
+    public async Task<Finding[]> GetSinglePointsAsync() =>
         [
             .. (await ScanAsync())
-                .Findings.Where(f => f is { RuleId: "SPOF7001", Verdict: Verdict.Certain })
+                .Findings.Where(f => f is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain })
                 .OrderBy(f => f.NodeName, StringComparer.Ordinal),
         ];
 }

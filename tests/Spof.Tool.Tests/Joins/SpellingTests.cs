@@ -3,23 +3,23 @@ using static Spof.Tool.Tests.Joins.SmallSystem;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Less usual ways to write what the other tests of this folder join.</summary>
+/// <summary>Tests less common ways to write the constructs that the other tests in this folder cover.</summary>
 public sealed class SpellingTests
 {
-    private static async Task<string> NeededAsync(SmallSystem system) =>
-        string.Join(", ", (await system.SinglePointsAsync()).Select(f => f.NodeName));
+    private static async Task<string> GetRequiredComponentsAsync(SmallSystem system) =>
+        string.Join(", ", (await system.GetSinglePointsAsync()).Select(f => f.NodeName));
 
     [Theory]
     [InlineData("""new UriBuilder("http", builder.Configuration["Shelf"], 80)""")]
     [InlineData("""new UriBuilder { Host = builder.Configuration["Shelf"] }""")]
-    public async Task A_builder_of_an_address_is_told_its_host(string made) =>
+    public async Task The_host_passed_to_an_address_builder_is_resolved(string made) =>
         Assert.Equal(
             "shelf",
-            await NeededAsync(
+            await GetRequiredComponentsAsync(
                 new SmallSystem()
-                    .Deploy("desk", 2, Variable("Shelf", "shelf"))
+                    .Deploy("desk", 2, FormatVariable("Shelf", "shelf"))
                     .Deploy("shelf", 1)
-                    .Program(
+                    .AddProgram(
                         "desk",
                         $"""builder.Services.AddHttpClient("books", c => c.BaseAddress = {made}.Uri);""",
                         """app.MapGet("/", (IHttpClientFactory clients) => clients.CreateClient("books").GetStringAsync("/"));"""
@@ -28,15 +28,15 @@ public sealed class SpellingTests
         );
 
     [Fact]
-    public async Task The_section_of_Yarp_has_any_name() =>
+    public async Task The_Yarp_configuration_section_can_have_any_name() =>
         Assert.Equal(
             "shelf",
-            await NeededAsync(
+            await GetRequiredComponentsAsync(
                 new SmallSystem()
-                    .Deploy("desk", 2, Variable("Door__Clusters__all__Destinations__one__Address", "http://shelf"))
+                    .Deploy("desk", 2, FormatVariable("Door__Clusters__all__Destinations__one__Address", "http://shelf"))
                     .Deploy("shelf", 1)
-                    .Program("desk", "builder.Services.AddReverseProxy();", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
-                    .File(
+                    .AddProgram("desk", "builder.Services.AddReverseProxy();", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
+                    .AddFile(
                         "desk/appsettings.json",
                         """
                         { "Door": { "Routes": { "all": { "ClusterId": "all" } }, "Clusters": { "all": { "Destinations": { "one": { "Address": "http://localhost" } } } } } }
@@ -48,15 +48,15 @@ public sealed class SpellingTests
     [Theory]
     [InlineData("", "LOANS on post")]
     [InlineData("NumReplicas = 3", "")]
-    public async Task A_stream_has_one_copy_unless_it_asks_for_more(string setting, string needed) =>
+    public async Task A_stream_has_one_replica_by_default(string setting, string needed) =>
         Assert.Equal(
             needed,
-            await NeededAsync(
+            await GetRequiredComponentsAsync(
                 new SmallSystem()
                     .Deploy("desk", 2)
                     .Deploy("post", 3, "args: [--routes, 'nats://post:6222']", image: "nats:2")
-                    .Imports("desk", "NATS.Net", "NATS.Client.JetStream.Models")
-                    .Program(
+                    .AddUsings("desk", "NATS.Net", "NATS.Client.JetStream.Models")
+                    .AddProgram(
                         "desk",
                         $$"""var streams = new NatsClient("nats://post").CreateJetStreamContext(); await streams.CreateStreamAsync(new StreamConfig("LOANS", ["loans"]) { {{setting}} });""",
                         """app.MapPost("/", async () => await streams.PublishAsync("loans", 1));""",
@@ -67,21 +67,21 @@ public sealed class SpellingTests
         );
 
     [Theory]
-    [InlineData("true", Verdict.Possible)]
-    [InlineData("false", Verdict.Certain)]
-    public async Task A_cache_stands_in_for_its_source_only_with_fail_safe(string isOn, Verdict verdict)
+    [InlineData("true", OutageCertainty.Possible)]
+    [InlineData("false", OutageCertainty.Certain)]
+    public async Task A_cache_is_a_fallback_for_its_source_only_with_fail_safe(string isOn, OutageCertainty verdict)
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("shelf", 1)
-            .Program(
+            .AddProgram(
                 "desk",
                 "",
                 $"""app.MapGet("/", (IFusionCache cache, Shelf shelf) => cache.GetOrSetAsync("all", _ => shelf.ListAsync(), o => o.SetFailSafe({isOn})));""",
                 """class Shelf { public Task<string> ListAsync() => new HttpClient().GetStringAsync("http://shelf/"); }"""
             );
 
-        Assert.Equal(verdict, (await system.FindingAsync("SPOF7001"))?.Verdict);
+        Assert.Equal(verdict, (await system.GetFindingAsync("SPOF7001"))?.Verdict);
     }
 
     [Theory]
@@ -90,13 +90,13 @@ public sealed class SpellingTests
     public async Task A_group_of_Redis_connections_needs_any_member(string second, string needed) =>
         Assert.Equal(
             needed,
-            await NeededAsync(
+            await GetRequiredComponentsAsync(
                 new SmallSystem()
                     .Deploy("desk", 2)
                     .Deploy("north", 1, image: "redis")
                     .Deploy("south", 1, image: "redis")
-                    .Imports("desk", "StackExchange.Redis", "StackExchange.Redis.Availability")
-                    .Program(
+                    .AddUsings("desk", "StackExchange.Redis", "StackExchange.Redis.Availability")
+                    .AddProgram(
                         "desk",
                         $"""var redis = await ConnectionMultiplexer.ConnectGroupAsync(new ConnectionGroupMember("north:6379"), new ConnectionGroupMember("{second}:6379"));""",
                         """app.MapGet("/", () => redis.GetDatabase().StringGetAsync("loans"));""",
@@ -107,11 +107,11 @@ public sealed class SpellingTests
         );
 
     [Fact]
-    public async Task A_code_that_one_request_makes_and_another_brings_is_state()
+    public async Task A_code_that_one_request_creates_and_another_submits_is_state()
     {
         var system = new SmallSystem()
             .Deploy("desk", 2)
-            .Program(
+            .AddProgram(
                 "desk",
                 "builder.Services.AddSingleton<Tickets>();",
                 "",
@@ -129,13 +129,13 @@ public sealed class SpellingTests
     }
 
     [Theory]
-    [InlineData("", Verdict.Certain)]
-    [InlineData("listen other\n bind :80\n server b shelf:80 check", Verdict.Possible)]
-    public async Task Who_calls_a_proxy_needs_what_is_behind_it(string more, Verdict verdict)
+    [InlineData("", OutageCertainty.Certain)]
+    [InlineData("listen other\n bind :80\n server b shelf:80 check", OutageCertainty.Possible)]
+    public async Task The_caller_of_a_proxy_requires_its_backends(string more, OutageCertainty verdict)
     {
         var assessment = await new SmallSystem()
-            .File("door.cfg", "listen sql\n bind :5432\n server a loans:5432 check\n" + more)
-            .File(
+            .AddFile("door.cfg", "listen sql\n bind :5432\n server a loans:5432 check\n" + more)
+            .AddFile(
                 "compose.yaml",
                 """
                 services:
@@ -151,32 +151,32 @@ public sealed class SpellingTests
     }
 
     [Fact]
-    public async Task A_public_host_of_the_system_leads_through_its_ingress()
+    public async Task A_public_host_of_the_system_resolves_through_its_Ingress()
     {
         var found = await new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("shelf", 1)
-            .Object(
+            .AddObject(
                 "networking.k8s.io/v1",
                 "Ingress",
                 "books",
                 "spec: { rules: [{ host: books.acme.io, http: { paths: [{ backend: { service: { name: shelf } } }] } }] }"
             )
-            .Program("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("https://books.acme.io/all"));""")
-            .SinglePointsAsync();
+            .AddProgram("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("https://books.acme.io/all"));""")
+            .GetSinglePointsAsync();
 
         Assert.Equal(("shelf", 2), (Assert.Single(found).NodeName, found[0].Stops.Length));
     }
 
     [Fact]
-    public async Task A_Service_that_selects_one_pod_goes_with_it() =>
+    public async Task A_Service_that_selects_one_pod_fails_with_that_pod() =>
         Assert.Equal(
             "loans-0",
-            await NeededAsync(
+            await GetRequiredComponentsAsync(
                 new SmallSystem()
-                    .Deploy("desk", 2, Variable("DB_HOST", "first"))
-                    .Object("v1", "Service", "first", "spec: { selector: { statefulset.kubernetes.io/pod-name: loans-0 } }")
-                    .Object(
+                    .Deploy("desk", 2, FormatVariable("DB_HOST", "first"))
+                    .AddObject("v1", "Service", "first", "spec: { selector: { statefulset.kubernetes.io/pod-name: loans-0 } }")
+                    .AddObject(
                         "apps/v1",
                         "StatefulSet",
                         "loans",

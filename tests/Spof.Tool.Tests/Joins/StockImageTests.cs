@@ -47,7 +47,7 @@ public sealed class StockImageTests
     private static SmallSystem CreateSystem(string settings)
     {
         var system = new SmallSystem();
-        system.File(
+        system.AddFile(
             "compose.yaml",
             $$"""
             services:

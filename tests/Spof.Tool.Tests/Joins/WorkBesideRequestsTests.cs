@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Consumers and jobs of a program that answers callers, too.</summary>
+/// <summary>Tests consumers and jobs in a program that also serves requests.</summary>
 public sealed class WorkBesideRequestsTests
 {
     private const string Ask = """Npgsql.NpgsqlDataSource.Create("Host=pg").OpenConnection()""";
@@ -31,7 +31,7 @@ public sealed class WorkBesideRequestsTests
         "queue: desk (background Due) 2"
     )]
     [InlineData(Hosted, "1", Loop + Channel + """await channel.QueueDeclareAsync("due"); } }""", "")]
-    public async Task Work_stops_with_what_it_needs_and_routes_with_what_they_need(
+    public async Task Background_work_and_routes_each_fail_only_with_their_own_dependencies(
         string setup,
         string answer,
         string types,
@@ -42,8 +42,8 @@ public sealed class WorkBesideRequestsTests
             .Deploy("desk", 2)
             .Deploy("pg", 1, image: "postgres:17")
             .Deploy("queue", 1, image: "rabbitmq:4")
-            .Imports("desk", "MassTransit", "RabbitMQ.Client")
-            .Program(
+            .AddUsings("desk", "MassTransit", "RabbitMQ.Client")
+            .AddProgram(
                 "desk",
                 setup,
                 $"""app.MapGet("/", () => {answer});""",
@@ -60,7 +60,9 @@ public sealed class WorkBesideRequestsTests
             string.Join(
                 "; ",
                 from finding in scan.Findings
-                where finding is { RuleId: "SPOF7001", Verdict: Verdict.Certain } && finding.Modes.Contains(Mode.Write)
+                where
+                    finding is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain }
+                    && finding.Modes.Contains(OperationMode.Write)
                 from entry in scan.System.Targets[0].EntryPoints
                 where finding.Stops.Contains(entry.Id)
                 orderby finding.NodeName
@@ -73,22 +75,22 @@ public sealed class WorkBesideRequestsTests
     [InlineData("Microsoft.NET.Sdk.Worker", "Host.CreateApplicationBuilder().Build().Run();", "")]
     [InlineData("Microsoft.NET.Sdk", "System.Console.ReadLine();", "")]
     [InlineData("Microsoft.NET.Sdk", "WebApplication.Create().Run();", "GET /loans")]
-    public async Task A_program_answers_the_controllers_of_one_that_it_references_only_with_a_server_of_its_own(
+    public async Task A_program_serves_the_controllers_of_a_referenced_program_only_if_it_has_its_own_server(
         string sdk,
         string start,
         string routes
     )
     {
         var scan = await new SmallSystem()
-            .Imports("desk", "Microsoft.AspNetCore.Mvc")
-            .Program(
+            .AddUsings("desk", "Microsoft.AspNetCore.Mvc")
+            .AddProgram(
                 "desk",
                 "",
                 """app.MapGet("/hours", () => 1);""",
                 """public class LoansController : ControllerBase { [HttpGet("/loans")] public int Get() => 1; }"""
             )
-            .File("night/Program.cs", start)
-            .File(
+            .AddFile("night/Program.cs", start)
+            .AddFile(
                 "night/night.csproj",
                 $"""
                 <Project Sdk="{sdk}">

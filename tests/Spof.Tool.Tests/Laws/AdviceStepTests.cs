@@ -15,8 +15,11 @@ public sealed class AdviceStepTests
     [Fact]
     public async Task Keys_in_the_process_are_moved_before_a_second_instance_is_added()
     {
-        var advice = await GetAdviceAsync(new SmallSystem().Program("desk", Cookies, Page).Deploy("desk", 1), "desk");
-        var withoutFirstStep = await new SmallSystem().Program("desk", Cookies, Page).Deploy("desk", 2).FindingAsync("SPOF4004");
+        var advice = await GetAdviceAsync(new SmallSystem().AddProgram("desk", Cookies, Page).Deploy("desk", 1), "desk");
+        var withoutFirstStep = await new SmallSystem()
+            .AddProgram("desk", Cookies, Page)
+            .Deploy("desk", 2)
+            .GetFindingAsync("SPOF4004");
 
         Assert.Equal("Move the Data Protection keys to a shared store, then run two instances on different hosts.", advice.Text);
         Assert.Equal(FindingLevel.Warning, withoutFirstStep?.Level);
@@ -25,8 +28,8 @@ public sealed class AdviceStepTests
     [Fact]
     public async Task A_service_without_state_gets_a_second_instance_in_one_step()
     {
-        var advice = await GetAdviceAsync(new SmallSystem().Program("desk", "", Page).Deploy("desk", 1), "desk");
-        var followed = await new SmallSystem().Program("desk", "", Page).Deploy("desk", 2).ScanAsync();
+        var advice = await GetAdviceAsync(new SmallSystem().AddProgram("desk", "", Page).Deploy("desk", 1), "desk");
+        var followed = await new SmallSystem().AddProgram("desk", "", Page).Deploy("desk", 2).ScanAsync();
 
         Assert.Equal("Run two instances on different hosts.", advice.Text);
         Assert.DoesNotContain(followed.Findings, f => f.Level >= FindingLevel.Warning);
@@ -38,8 +41,8 @@ public sealed class AdviceStepTests
         const string Basket =
             "app.MapGet(\"/basket\", async (IConnectionMultiplexer redis) => (string?)await redis.GetDatabase().StringGetAsync(\"b\"));";
         var system = new SmallSystem()
-            .Program("desk", Redis, Page + Basket, "", "StackExchange.Redis")
-            .Imports("desk", "StackExchange.Redis");
+            .AddProgram("desk", Redis, Page + Basket, "", "StackExchange.Redis")
+            .AddUsings("desk", "StackExchange.Redis");
 
         var advice = await GetAdviceAsync(system.Deploy("desk", 2).Deploy("store", 1, image: "redis:7"), "store");
 
@@ -59,7 +62,7 @@ public sealed class AdviceStepTests
             "builder.Services.AddHttpClient(\"tax\", c => c.BaseAddress = new Uri(builder.Configuration[\"Tax\"]!));";
         const string Tax = "app.MapGet(\"/tax\", (IHttpClientFactory f) => f.CreateClient(\"tax\").GetStringAsync(\"/\"));";
         var assessment = await new SmallSystem()
-            .Program("desk", Client, Page + Tax)
+            .AddProgram("desk", Client, Page + Tax)
             .Deploy("desk", 2)
             .Deploy("stock", 1)
             .Deploy("store", 1, image: "redis:7")
@@ -78,11 +81,18 @@ public sealed class AdviceStepTests
             "builder.Services.AddSingleton(NpgsqlDataSource.Create(builder.Configuration.GetConnectionString(\"Orders\")!));";
         const string Orders =
             "app.MapGet(\"/orders\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());";
-        var system = new SmallSystem().Program("desk", Source, Orders, "", "Npgsql").Imports("desk", "Npgsql");
+        var system = new SmallSystem().AddProgram("desk", Source, Orders, "", "Npgsql").AddUsings("desk", "Npgsql");
         var assessment = await system.Deploy("desk", 2).Deploy("store", 1, image: image).ScanAsync();
-        var target = assessment.System.JudgedTargets.Single() with { Unreached = [] };
+        var target = assessment.System.AnalyzedTargets.Single() with { Unreached = [] };
 
-        var result = WhatIf.Lose(assessment.System with { Targets = [target] }, target.Id, WhatIf.Find(target, "store"));
+        var result = FailureSimulator.SimulateFailure(
+            assessment.System with
+            {
+                Targets = [target],
+            },
+            target.Id,
+            FailureSimulator.FindNodeIds(target, "store")
+        );
 
         Assert.Equal("PostgreSQL (ConnectionStrings:Orders)", target.Unlinked.Single().Describe());
         Assert.Equal(isUnknown ? RouteState.Unknown : RouteState.Up, result.Services.Single(s => s.Service.Name == "desk").State);
@@ -96,14 +106,14 @@ public sealed class AdviceStepTests
         const string SignIn =
             "builder.Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = builder.Configuration[\"LoginUrl\"]);";
         var assessment = await new SmallSystem()
-            .Program("desk", signsInThere ? SignIn : "", Page, "", "Microsoft.AspNetCore.Authentication.OpenIdConnect")
-            .Program("login", "", Page)
-            .Deploy("desk", 2, SmallSystem.Variable("LoginUrl", "http://login"))
-            .Deploy("login", 2, SmallSystem.Variable("DeskUrl", "http://desk"))
+            .AddProgram("desk", signsInThere ? SignIn : "", Page, "", "Microsoft.AspNetCore.Authentication.OpenIdConnect")
+            .AddProgram("login", "", Page)
+            .Deploy("desk", 2, SmallSystem.FormatVariable("LoginUrl", "http://login"))
+            .Deploy("login", 2, SmallSystem.FormatVariable("DeskUrl", "http://desk"))
             .ScanAsync();
 
         var mayCallClient = assessment
-            .System.JudgedTargets.Single()
+            .System.AnalyzedTargets.Single()
             .Dependencies.Any(d => d is { From: "code:login", Targets: ["code:desk"] });
 
         Assert.Equal(!signsInThere, mayCallClient);
@@ -121,7 +131,7 @@ public sealed class AdviceStepTests
             });
             """;
         var assessment = await new SmallSystem()
-            .Program("desk", Client, Page + Stock)
+            .AddProgram("desk", Client, Page + Stock)
             .Deploy("desk", 2)
             .Deploy("stock", 1)
             .ScanAsync();
@@ -138,9 +148,9 @@ public sealed class AdviceStepTests
         const string Rates =
             "app.MapGet(\"/rates\", async (IConnectionMultiplexer redis) => (string?)await redis.GetDatabase().StringGetAsync(\"r\"));";
         var system = new SmallSystem()
-            .Program("desk", Client, Page + Tax)
-            .Program("rates", Redis, Page + Rates, "", "StackExchange.Redis")
-            .Imports("rates", "StackExchange.Redis");
+            .AddProgram("desk", Client, Page + Tax)
+            .AddProgram("rates", Redis, Page + Rates, "", "StackExchange.Redis")
+            .AddUsings("rates", "StackExchange.Redis");
         var assessment = await system.Deploy("desk", 2).Deploy("rates", 2).Deploy("store", 1, image: "redis:7").ScanAsync();
 
         Assert.Equal([("GET /", RouteState.Up), ("GET /tax", RouteState.Unknown)], GetRoutesOfDesk(assessment, "store"));
@@ -149,8 +159,15 @@ public sealed class AdviceStepTests
     /// <summary>A component without a known caller makes every route unknown, which would hide what these tests are about.</summary>
     private static IEnumerable<(string Route, RouteState State)> GetRoutesOfDesk(Assessment assessment, string failed)
     {
-        var target = assessment.System.JudgedTargets.Single() with { Unreached = [] };
-        var result = WhatIf.Lose(assessment.System with { Targets = [target] }, target.Id, WhatIf.Find(target, failed));
+        var target = assessment.System.AnalyzedTargets.Single() with { Unreached = [] };
+        var result = FailureSimulator.SimulateFailure(
+            assessment.System with
+            {
+                Targets = [target],
+            },
+            target.Id,
+            FailureSimulator.FindNodeIds(target, failed)
+        );
         return result.Services.Single(s => s.Service.Name == "desk").Routes.Select(r => (r.Route.Name, r.State)).Order();
     }
 

@@ -18,21 +18,22 @@ public sealed class ChangeTests
     {
         foreach (var assessment in await LawSubjects.LoadAsync(kind, name))
         {
-            foreach (var target in assessment.System.JudgedTargets)
+            foreach (var target in assessment.System.AnalyzedTargets)
             {
                 var before = GetLevels(LawSubjects.Analyze(assessment.System, target));
                 foreach (var advice in assessment.Targets.Single(t => t.TargetId == target.Id).Advice.Take(MostChanges))
                 {
                     var after = LawSubjects
-                        .Analyze(assessment.System, WhatIf.Change(assessment.System, target, [advice.Id]))
+                        .Analyze(assessment.System, FailureSimulator.ApplyFixes(assessment.System, target, [advice.Id]))
                         .Findings;
 
-                    // The model of the code keeps its state, so the advice must name that step itself.
+                    // The code model still contains the state, so the advice must include that step explicitly.
                     var open = after.Where(f =>
                         f.RuleId != "SPOF7060" || !advice.Text.Contains("to a shared store, then", StringComparison.Ordinal)
                     );
                     Assert.DoesNotContain(open, f =>
-                        f.NodeId == advice.NodeId && f is { StopsAlone: true, RuleId: "SPOF7001" or "SPOF7006" or "SPOF7010" }
+                        f.NodeId == advice.NodeId
+                        && f is { IsCertainSingleFailure: true, RuleId: "SPOF7001" or "SPOF7006" or "SPOF7010" }
                     );
                     Assert.DoesNotContain(open, f =>
                         f.Level >= FindingLevel.Warning && f.Level > before.GetValueOrDefault((f.RuleId, f.NodeId))
@@ -51,7 +52,7 @@ public sealed class ChangeTests
             using var file = new MemoryStream();
             BaselineJson.Write(file, BaselineBuilder.Build(assessment));
 
-            Assert.Empty(Comparison.Compare(assessment, BaselineJson.Read(file.ToArray())!).Changes!.Findings);
+            Assert.Empty(BaselineComparison.Compare(assessment, BaselineJson.Read(file.ToArray())!).Changes!.Findings);
         }
     }
 
@@ -70,7 +71,7 @@ public sealed class ChangeTests
     [MemberData(nameof(Subjects))]
     public async Task An_unknown_replica_count_resolves_no_finding_and_saves_no_downtime(string kind, string name)
     {
-        foreach (var (before, after) in await ChangeEachAsync(kind, name, IsDeployed, ForgetInstances))
+        foreach (var (before, after) in await ChangeEachAsync(kind, name, IsDeployed, WithUnknownInstances))
         {
             AssertIsNoBetter(before, after);
         }
@@ -80,7 +81,7 @@ public sealed class ChangeTests
     [MemberData(nameof(Subjects))]
     public async Task An_unknown_strength_resolves_no_finding_and_saves_no_downtime(string kind, string name)
     {
-        foreach (var (before, after) in await ChangeEachAsync(kind, name, c => c.CanFail, ForgetStrength))
+        foreach (var (before, after) in await ChangeEachAsync(kind, name, c => c.CanFail, WithUnknownStrength))
         {
             AssertIsNoBetter(before, after);
         }
@@ -112,18 +113,23 @@ public sealed class ChangeTests
         && component.Placements.IsEmpty;
 
     private static DeploymentTarget AddInstance(DeploymentTarget target, Component component) =>
-        Replace(target, component with { Instances = Count.Exactly(component.Instances.Min!.Value + 1) });
+        Replace(target, component with { Instances = Count.FromExact(component.Instances.Min!.Value + 1) });
 
-    private static DeploymentTarget ForgetInstances(DeploymentTarget target, Component component) =>
-        Replace(target, component with { Instances = Count.Unknown("a variable sets it") });
+    private static DeploymentTarget WithUnknownInstances(DeploymentTarget target, Component component) =>
+        Replace(target, component with { Instances = Count.CreateUnknown("a variable sets it") });
 
-    private static DeploymentTarget ForgetStrength(DeploymentTarget target, Component component) =>
+    private static DeploymentTarget WithUnknownStrength(DeploymentTarget target, Component component) =>
         target with
         {
             Dependencies =
             [
                 .. target.Dependencies.Select(d =>
-                    d.Strength == Strength.Hard && d.Targets.Contains(component.Id) ? d with { Strength = Strength.Unknown } : d
+                    d.Strength == DependencyStrength.Hard && d.Targets.Contains(component.Id)
+                        ? d with
+                        {
+                            Strength = DependencyStrength.Unknown,
+                        }
+                        : d
                 ),
             ],
         };
@@ -141,7 +147,7 @@ public sealed class ChangeTests
         Func<DeploymentTarget, Component, DeploymentTarget> change
     ) =>
         from assessment in await LawSubjects.LoadAsync(kind, name)
-        from target in assessment.System.JudgedTargets.Take(2)
+        from target in assessment.System.AnalyzedTargets.Take(2)
         let before = LawSubjects.Analyze(assessment.System, target, withAvailability: true)
         from component in target.Components.Where(isChanged).Take(MostChanges)
         select (before, LawSubjects.Analyze(assessment.System, change(target, component), withAvailability: true));
@@ -149,10 +155,10 @@ public sealed class ChangeTests
     private static Dictionary<(string Rule, string Node), FindingLevel> GetLevels(Assessment assessment) =>
         assessment.Findings.GroupBy(f => (f.RuleId, f.NodeId)).ToDictionary(same => same.Key, same => same.Max(f => f.Level));
 
-    private static IEnumerable<(string EntryPoint, Mode Mode, string Node)> GetCertainFailures(Assessment assessment) =>
+    private static IEnumerable<(string EntryPoint, OperationMode Mode, string Node)> GetCertainFailures(Assessment assessment) =>
         from answer in assessment.Targets[0].EntryPoints
         from cut in answer.CutSets
-        where cut is { Order: 1, Verdict: Verdict.Certain, Events: [{ Class: <= FailureClass.ThirdParty }] }
+        where cut is { Order: 1, Verdict: OutageCertainty.Certain, Events: [{ Class: <= FailureClass.ThirdParty }] }
         select (answer.EntryPointId, answer.Mode, cut.Events[0].NodeId);
 
     /// <summary>Returns the estimated availability of each entry point and mode; null where there is no estimate.</summary>

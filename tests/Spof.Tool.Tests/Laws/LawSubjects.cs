@@ -34,21 +34,21 @@ internal static class LawSubjects
     public static async Task<Assessment[]> LoadAsync(string kind, string name) =>
         kind switch
         {
-            "sample" => [await Scanned.SampleAsync(name)],
-            "corpus" => [await Scanned.CorpusAsync(name)],
+            "sample" => [await Scanned.ScanSampleAsync(name)],
+            "corpus" => [await Scanned.ScanCorpusAsync(name)],
             "programs" => [await ScanProgramsAsync(int.Parse(name))],
             _ => [.. Enumerable.Range(int.Parse(name) * GraphsPerSubject, GraphsPerSubject).Select(CreateGraph)],
         };
 
     /// <summary>Analyzes a system in which one target is replaced by a changed one.</summary>
     public static Assessment Analyze(SystemModel system, DeploymentTarget target, bool withAvailability = false) =>
-        SystemAnalyzer.Analyse(
+        SystemAnalyzer.Analyze(
             system with
             {
                 Targets = [target],
                 CodeFindings = [],
             },
-            new() { Advice = false, Availability = withAvailability },
+            new() { ShouldRecommendFixes = false, ShouldEstimateAvailability = withAvailability },
             CancellationToken.None
         );
 
@@ -60,7 +60,7 @@ internal static class LawSubjects
             Environment = "Production",
             Targets = [RandomSystems.Create(seed)],
         };
-        return SystemAnalyzer.Analyse(system, AnalysisOptions.Default, CancellationToken.None);
+        return SystemAnalyzer.Analyze(system, AnalysisOptions.Default, CancellationToken.None);
     }
 
     private static Task<Assessment> ScanProgramsAsync(int seed)
@@ -90,7 +90,7 @@ internal static class LawSubjects
             }
 
             var routes = Enumerable.Range(0, 4).Select(route => CreateRoute(route, [.. callees, "open"], random));
-            system.Program(name, setup.ToString(), string.Join('\n', routes)).Deploy(name, random.Next(1, 3));
+            system.AddProgram(name, setup.ToString(), string.Join('\n', routes)).Deploy(name, random.Next(1, 3));
         }
 
         return system;

@@ -20,7 +20,7 @@ public sealed class OneResultTests
             var resolver = new DependencyResolver(target);
             foreach (var component in target.Components.Where(c => c.Kind != ComponentKind.Route).Take(MostComponents))
             {
-                var result = WhatIf.Lose(system, target.Id, [component.Id]);
+                var result = FailureSimulator.SimulateFailure(system, target.Id, [component.Id]);
                 var requiring =
                     from service in resolver.Services.Services
                     from route in service.Routes
@@ -31,7 +31,7 @@ public sealed class OneResultTests
                             .Any(d => d.ComponentId == component.Id && d.Kind == DependencyKind.Required)
                     select $"{service.Id} {route.Name}";
 
-                // A route can also go down with a component that the failure overloads, and that is no dependency.
+                // A route can also go down with a component that the failure overloads, which is not a dependency.
                 if (result.Overloads.IsEmpty)
                 {
                     Assert.Equal(requiring.Distinct().Order(), GetRoutes(result, RouteState.Down));
@@ -46,12 +46,12 @@ public sealed class OneResultTests
     {
         foreach (var assessment in await LawSubjects.LoadAsync(kind, name))
         {
-            var findings = assessment.JudgedFindings.Where(f =>
-                f is { RuleId: "SPOF7001", Verdict: Verdict.Certain, Modes: not [Mode.Start] }
+            var findings = assessment.AnalyzedFindings.Where(f =>
+                f is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain, Modes: not [OperationMode.Start] }
             );
             foreach (var finding in findings.Where(f => !f.Properties.ContainsKey("onlyPrimary")).Take(MostComponents))
             {
-                var result = WhatIf.Lose(assessment.System, finding.TargetId!, [finding.NodeId]);
+                var result = FailureSimulator.SimulateFailure(assessment.System, finding.TargetId!, [finding.NodeId]);
                 var named =
                     from impact in finding.Services
                     let service = result.Services.Single(s => s.Service.Id == impact.ServiceId).Service
@@ -78,7 +78,7 @@ public sealed class OneResultTests
             )
             {
                 var unknown =
-                    from service in WhatIf.Lose(system, target.Id, [component.Id]).Services
+                    from service in FailureSimulator.SimulateFailure(system, target.Id, [component.Id]).Services
                     from route in service.Routes
                     where route.State == RouteState.Unknown
                     select resolver.Resolve(service.Service, route.Route);
@@ -100,7 +100,7 @@ public sealed class OneResultTests
             var title = string.Join(' ', GetScreen(assessment).Take(2));
             foreach (var (level, word) in new[] { (FindingLevel.Error, "error"), (FindingLevel.Warning, "warning") })
             {
-                var count = assessment.OpenFindings.Count(f => f.Level == level);
+                var count = assessment.UnacceptedFindings.Count(f => f.Level == level);
                 var pattern = count == 0 ? $@"^(?!.*\d {word})" : $@"[( ]{count} {word}";
                 Assert.Matches(pattern, title);
                 Assert.Matches(pattern, comment.ToString().Split('\n')[1]);
@@ -117,7 +117,7 @@ public sealed class OneResultTests
             Assert.All(assessment.Findings, finding => Assert.InRange(finding.Message.Length, 1, 200));
             Assert.All(assessment.Findings, finding => Assert.DoesNotContain('…', finding.Message));
 
-            // The line of the gate is the 25th. Only a path, which has no space, may be wider than the screen.
+            // The gate result is line 25. Only a path, which has no spaces, may be wider than the screen.
             var screen = GetScreen(assessment);
             Assert.InRange(screen.Length, 1, 24);
             Assert.All(screen, line => Assert.True(line.Length <= 100 || !line.Trim().Contains(' '), line));
@@ -128,14 +128,14 @@ public sealed class OneResultTests
     private static string[] GetScreen(Assessment assessment)
     {
         using var text = new StringWriter { NewLine = "\n" };
-        new FirstScreen(text, assessment, Screen.None, NextCommands.Default).Write();
+        new ScanSummaryReport(text, assessment, TerminalStyle.Plain, FollowUpCommands.Default).Write();
         return text.ToString().TrimEnd('\n').Split('\n');
     }
 
     private static IEnumerable<(SystemModel System, DeploymentTarget Target)> GetTargets(Assessment[] assessments) =>
-        assessments.SelectMany(a => a.System.JudgedTargets, (a, target) => (a.System, target));
+        assessments.SelectMany(a => a.System.AnalyzedTargets, (a, target) => (a.System, target));
 
-    private static IEnumerable<string> GetRoutes(WhatIfResult result, RouteState state) =>
+    private static IEnumerable<string> GetRoutes(FailureSimulationResult result, RouteState state) =>
         result
             .Services.SelectMany(s => s.Routes.Where(r => r.State == state), (s, r) => $"{s.Service.Id} {r.Route.Name}")
             .Distinct()

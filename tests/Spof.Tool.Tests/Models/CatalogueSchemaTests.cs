@@ -15,7 +15,7 @@ public sealed partial class CatalogueSchemaTests
         "src/SpofAnalyzers/Libraries/LibraryReader.cs",
         "src/SpofAnalyzers/Libraries/ClientApiReader.cs",
         "src/Spof.Manifests/Kubernetes/OperatorModelReader.cs",
-        "src/Spof.Manifests/Clouds/Terraform/ModuleModel.cs",
+        "src/Spof.Manifests/Clouds/Terraform/TerraformModuleModel.cs",
     ];
 
     private static JsonNode Definitions => JsonNode.Parse(SchemaText)!["definitions"]!;
@@ -62,7 +62,7 @@ public sealed partial class CatalogueSchemaTests
     [Fact]
     public void The_schema_has_exactly_the_properties_that_are_read()
     {
-        var read = Readers.SelectMany(path => PropertyRead().Matches(Read(path))).Select(match => match.Groups[1].Value);
+        var read = Readers.SelectMany(path => GetPropertyReadRegex().Matches(Read(path))).Select(match => match.Groups[1].Value);
 
         Assert.Equal(
             read.Distinct().Order(StringComparer.Ordinal),
@@ -73,15 +73,17 @@ public sealed partial class CatalogueSchemaTests
     [Fact]
     public void The_schema_lists_all_built_in_servers()
     {
-        var servers = ServerRow().Matches(Read("src/SpofAnalyzers/Libraries/Server.cs")).Select(match => match.Groups[1].Value);
+        var servers = GetServerRowRegex()
+            .Matches(Read("src/SpofAnalyzers/Libraries/Server.cs"))
+            .Select(match => match.Groups[1].Value);
         var listed = Definitions["library"]!["properties"]!["server"]!["anyOf"]![0]!["enum"]!.AsArray();
 
         Assert.Equal(servers, listed.GetValues<string>());
     }
 
     [GeneratedRegex("""(?:fields\.Get\w*\(|\(fields, )"(\w+)["]""")]
-    private static partial Regex PropertyRead();
+    private static partial Regex GetPropertyReadRegex();
 
     [GeneratedRegex("""Row\(\s*new\("(\w+)["]""")]
-    private static partial Regex ServerRow();
+    private static partial Regex GetServerRowRegex();
 }

@@ -6,7 +6,7 @@ using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Models;
 
-/// <summary>The examples of <c>docs/models.md</c> in a whole scan.</summary>
+/// <summary>Tests the examples in <c>docs/models.md</c> with a full scan.</summary>
 public sealed class DeploymentModelTests
 {
     private const string Catalogue = "spof.catalogue.json";
@@ -17,7 +17,7 @@ public sealed class DeploymentModelTests
 
     private static SmallSystem CreateCacheUser(string spec) =>
         new SmallSystem()
-            .Program(
+            .AddProgram(
                 "desk",
                 """builder.Services.AddSingleton<StackExchange.Redis.IConnectionMultiplexer>(_ => StackExchange.Redis.ConnectionMultiplexer.Connect("carts-primary:6379"));""",
                 """app.MapGet("/", (StackExchange.Redis.IConnectionMultiplexer redis) => redis.GetDatabase().StringGetAsync("a"));""",
@@ -25,13 +25,13 @@ public sealed class DeploymentModelTests
                 "StackExchange.Redis"
             )
             .Deploy("desk", 2)
-            .Object("cache.contoso.com/v1", "CacheCluster", "carts", spec);
+            .AddObject("cache.contoso.com/v1", "CacheCluster", "carts", spec);
 
     private static string CallModule(string source, string inputs) =>
         $"module \"orders\" {{\n  source = \"{source}\"\n  name = \"orders\"\n  {inputs}\n}}\n";
 
     private static Task<Assessment> ScanAsync(TemporaryFolder repository, string folder = "") =>
-        Scan.RunAsync(
+        ScanPipeline.RunAsync(
             new ScanRequest
             {
                 Folder = Path.Join(repository.Root, folder),
@@ -54,13 +54,13 @@ public sealed class DeploymentModelTests
     public async Task A_custom_server_is_linked_to_its_workload(int replicas, string singlePoints)
     {
         var scan = await new SmallSystem()
-            .Program("desk", "", "", "", "Temporalio.Extensions.Hosting@0.0.1")
-            .File(
+            .AddProgram("desk", "", "", "", "Temporalio.Extensions.Hosting@0.0.1")
+            .AddFile(
                 "desk/Program.cs",
                 ModelsPage.TemporalProgram.Replace("https://api.stripe.com", "http://localhost", StringComparison.Ordinal)
             )
-            .File(Catalogue, ModelsPage.TemporalModel)
-            .Deploy("desk", 2, SmallSystem.Variable("Temporal__Host", "workflows:80"))
+            .AddFile(Catalogue, ModelsPage.TemporalModel)
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Temporal__Host", "workflows:80"))
             .Deploy("workflows", replicas, image: "temporalio/server")
             .ScanAsync();
 
@@ -77,7 +77,7 @@ public sealed class DeploymentModelTests
         string singlePoints
     )
     {
-        var system = CreateCacheUser(spec).File(Catalogue, ModelsPage.OperatorModel);
+        var system = CreateCacheUser(spec).AddFile(Catalogue, ModelsPage.OperatorModel);
 
         var scan = await system.ScanAsync();
 
@@ -92,11 +92,11 @@ public sealed class DeploymentModelTests
     [InlineData("other.json", false)]
     public void A_custom_resource_is_read_only_with_a_model_that_applies(string path, bool isRead)
     {
-        using var folder = new TemporaryFolder().With("k8s/carts.yaml", Cluster).With(path, ModelsPage.OperatorModel);
+        using var folder = new TemporaryFolder().WithFile("k8s/carts.yaml", Cluster).WithFile(path, ModelsPage.OperatorModel);
 
         var model = ReadManifests(folder);
 
-        Assert.Equal(isRead ? [Count.Exactly(3)] : [], ListWorkloads(model).Select(workload => workload.Instances));
+        Assert.Equal(isRead ? [Count.FromExact(3)] : [], ListWorkloads(model).Select(workload => workload.Instances));
         Assert.Equal(!isRead, model.Gaps.Any(gap => gap.Reason.Contains("CacheCluster", StringComparison.Ordinal)));
     }
 
@@ -104,9 +104,9 @@ public sealed class DeploymentModelTests
     public void A_chart_that_checks_for_the_api_of_a_custom_operator_renders_its_resource()
     {
         using var folder = new TemporaryFolder()
-            .With(Catalogue, ModelsPage.OperatorModel)
-            .With("chart/Chart.yaml", "apiVersion: v2\nname: carts\nversion: 1.0.0\n")
-            .With(
+            .WithFile(Catalogue, ModelsPage.OperatorModel)
+            .WithFile("chart/Chart.yaml", "apiVersion: v2\nname: carts\nversion: 1.0.0\n")
+            .WithFile(
                 "chart/templates/cache.yaml",
                 "{{ if .Capabilities.APIVersions.Has \"cache.contoso.com/v1\" }}\n" + Cluster + "{{ end }}\n"
             );
@@ -125,8 +125,8 @@ public sealed class DeploymentModelTests
             }] }
             """;
         using var folder = new TemporaryFolder()
-            .With(Catalogue, Model)
-            .With(
+            .WithFile(Catalogue, Model)
+            .WithFile(
                 "carts.yaml",
                 Cluster.Replace("nodes: { count: 3 }", "pools: [{ size: 2 }, { size: 3 }]", StringComparison.Ordinal)
             );
@@ -140,7 +140,9 @@ public sealed class DeploymentModelTests
     [Fact]
     public void A_catalog_applies_even_if_the_include_patterns_omit_it()
     {
-        using var folder = new TemporaryFolder().With("k8s/carts.yaml", Cluster).With(Catalogue, ModelsPage.OperatorModel);
+        using var folder = new TemporaryFolder()
+            .WithFile("k8s/carts.yaml", Cluster)
+            .WithFile(Catalogue, ModelsPage.OperatorModel);
 
         Assert.Single(ListWorkloads(ManifestReader.Read(new() { Root = folder.Root, Include = ["k8s/**"] }, Cancellation)));
     }
@@ -150,7 +152,7 @@ public sealed class DeploymentModelTests
     {
         using var repository = CreateCacheUser("spec: {}")
             .WriteTo(new TemporaryFolder(), "shop")
-            .With(Catalogue, ModelsPage.OperatorModel);
+            .WithFile(Catalogue, ModelsPage.OperatorModel);
 
         Assert.Contains((await ScanAsync(repository, "shop")).System.Targets[0].Components, component =>
             component.Name == "carts"
@@ -161,15 +163,15 @@ public sealed class DeploymentModelTests
     public async Task A_catalog_of_a_package_applies()
     {
         using var packages = new TemporaryFolder()
-            .With(
+            .WithFile(
                 "contoso.spof/1.0.0/contoso.spof.nuspec",
                 "<package><metadata><id>Contoso.Spof</id><version>1.0.0</version></metadata></package>"
             )
-            .With("contoso.spof/1.0.0/spof/Contoso." + Catalogue, ModelsPage.OperatorModel);
+            .WithFile("contoso.spof/1.0.0/spof/Contoso." + Catalogue, ModelsPage.OperatorModel);
         using var repository = new SmallSystem()
-            .Program("desk", "", "", "", "Contoso.Spof@1.0.0")
+            .AddProgram("desk", "", "", "", "Contoso.Spof@1.0.0")
             .Deploy("desk", 2)
-            .File("k8s/carts.yaml", Cluster)
+            .AddFile("k8s/carts.yaml", Cluster)
             .WriteTo(new TemporaryFolder(), "");
 
         var (_, output, _) = await SpofProcess.RunAsync(
@@ -187,13 +189,13 @@ public sealed class DeploymentModelTests
     public void The_inputs_of_a_modeled_module_decide_its_redundancy(string source, string inputs, int instances)
     {
         using var folder = new TemporaryFolder()
-            .With(Catalogue, ModelsPage.ModuleModel)
-            .With("infra/main.tf", CallModule(source, inputs));
+            .WithFile(Catalogue, ModelsPage.ModuleModel)
+            .WithFile("infra/main.tf", CallModule(source, inputs));
 
         var model = ReadManifests(folder);
 
         var database = Assert.Single(ListWorkloads(model));
-        Assert.Equal((Count.Exactly(instances), "infra/main.tf"), (database.Instances, database.At.At.Path));
+        Assert.Equal((Count.FromExact(instances), "infra/main.tf"), (database.Instances, database.At.At.Path));
         Assert.Empty(model.Gaps);
     }
 
@@ -201,8 +203,8 @@ public sealed class DeploymentModelTests
     public void A_module_with_another_source_stays_unknown()
     {
         using var folder = new TemporaryFolder()
-            .With(Catalogue, ModelsPage.ModuleModel)
-            .With("infra/main.tf", CallModule("app.terraform.io/fabrikam/postgres/aws", ""));
+            .WithFile(Catalogue, ModelsPage.ModuleModel)
+            .WithFile("infra/main.tf", CallModule("app.terraform.io/fabrikam/postgres/aws", ""));
 
         var model = ReadManifests(folder);
 
@@ -226,9 +228,9 @@ public sealed class DeploymentModelTests
         );
         var line = text.AsSpan(0, text.IndexOf(right, StringComparison.Ordinal)).Count('\n') + 1;
         using var repository = new SmallSystem()
-            .Program("desk", "", "")
+            .AddProgram("desk", "", "")
             .Deploy("desk", 1)
-            .File(Catalogue, text.Replace(right, wrong, StringComparison.Ordinal))
+            .AddFile(Catalogue, text.Replace(right, wrong, StringComparison.Ordinal))
             .WriteTo(new TemporaryFolder(), "");
 
         var scan = await ScanAsync(repository);

@@ -3,13 +3,13 @@ using Spof.Tool.Output;
 
 namespace Spof.Tool.Tests.Output;
 
-/// <summary>An output that waits to be written is the same afterwards, however long it is, and leaves no file behind.</summary>
+/// <summary>Verifies that buffered output of any length is written unchanged and leaves no temporary file.</summary>
 public sealed class DraftTests
 {
-    private static string[] Files() => Directory.GetFiles(Path.GetTempPath(), "spof-????????????????????????????????");
+    private static string[] ListFiles() => Directory.GetFiles(Path.GetTempPath(), "spof-????????????????????????????????");
 
-    private static Draft Of(string text, int times, string? place = null) =>
-        Draft.WriteDraft(
+    private static BufferedOutput CreateDraft(string text, int times, string? place = null) =>
+        BufferedOutput.Create(
             stream =>
             {
                 for (var i = 0; i < times; i++)
@@ -24,10 +24,10 @@ public sealed class DraftTests
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(700_000)]
-    public void All_of_it_comes_out_again(int times)
+    public void A_draft_is_written_completely(int times)
     {
         const string Text = "Zürich → Köln\n";
-        using var draft = Of(Text, times);
+        using var draft = CreateDraft(Text, times);
         using var bytes = new MemoryStream();
         using var writer = new StringWriter();
 
@@ -40,27 +40,27 @@ public sealed class DraftTests
     }
 
     [Fact]
-    public void A_long_one_has_no_file_that_could_stay()
+    public void A_long_draft_leaves_no_temporary_file()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "There the system removes the file when the process ends.");
-        var before = Files();
+        var before = ListFiles();
 
-        using var draft = Of("0123456789abcdef", 1_000_000);
+        using var draft = CreateDraft("0123456789abcdef", 1_000_000);
 
-        // Another process may be making one just now.
-        Assert.True(SpinWait.SpinUntil(() => !Files().Except(before).Any(), TimeSpan.FromSeconds(10)));
+        // Another process might be creating a temporary file at the same time.
+        Assert.True(SpinWait.SpinUntil(() => !ListFiles().Except(before).Any(), TimeSpan.FromSeconds(10)));
     }
 
     [Theory]
     [InlineData(true, 16_000_000)]
     [InlineData(false, 3)]
-    public void A_long_one_replaces_its_file_only_when_it_is_written(bool isWritten, int length)
+    public void A_long_draft_replaces_its_file_only_when_it_is_written(bool isWritten, int length)
     {
         var folder = Directory.CreateTempSubdirectory();
         var place = Path.Join(folder.FullName, "org.json");
         File.WriteAllText(place, "old");
 
-        using (var draft = Of("0123456789abcdef", 1_000_000, place))
+        using (var draft = CreateDraft("0123456789abcdef", 1_000_000, place))
         {
             Assert.Equal((2, "old"), (folder.GetFiles().Length, File.ReadAllText(place)));
             if (isWritten)
@@ -74,8 +74,8 @@ public sealed class DraftTests
     }
 
     [Fact]
-    public void What_fails_while_it_is_drawn_fails_at_once()
+    public void A_rendering_error_is_thrown_immediately()
     {
-        Assert.Throws<InvalidOperationException>(() => Draft.WriteDraft(_ => throw new InvalidOperationException()));
+        Assert.Throws<InvalidOperationException>(() => BufferedOutput.Create(_ => throw new InvalidOperationException()));
     }
 }

@@ -9,7 +9,7 @@ public sealed class SafeWriteTests : IDisposable
 {
     private const string Accept = "risk accept --owner team --reason later --until 30d";
 
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
@@ -24,13 +24,13 @@ public sealed class SafeWriteTests : IDisposable
     [Fact]
     public void A_write_that_fails_halfway_leaves_the_file_unchanged()
     {
-        Assert.Throws<IOException>(() => OutputFile.Write(_shop.Path("deploy/app.yaml"), stream =>
+        Assert.Throws<IOException>(() => OutputFile.Write(_shop.GetPath("deploy/app.yaml"), stream =>
             {
                 stream.Write(new byte[10_000]);
                 throw new IOException("The disk is full.");
             }));
 
-        Assert.Equal(Shop.Manifest, File.ReadAllText(_shop.Path("deploy/app.yaml")));
+        Assert.Equal(ShopFixture.Manifest, File.ReadAllText(_shop.GetPath("deploy/app.yaml")));
         Assert.Equal(["app.yaml"], ListFiles());
     }
 
@@ -49,22 +49,22 @@ public sealed class SafeWriteTests : IDisposable
         }
 
         var (before, mode) = (
-            file == "deploy/app.yaml" ? Shop.Manifest : "# earlier\n",
+            file == "deploy/app.yaml" ? ShopFixture.Manifest : "# earlier\n",
             (UnixFileMode)Convert.ToInt32(octalMode, 8)
         );
         _shop.Write(file, before);
-        File.SetUnixFileMode(_shop.Path(file), mode);
+        File.SetUnixFileMode(_shop.GetPath(file), mode);
         using var earlier = new StreamReader(
-            new FileStream(_shop.Path(file), FileMode.Open, FileAccess.Read, FileShare.ReadWrite)
+            new FileStream(_shop.GetPath(file), FileMode.Open, FileAccess.Read, FileShare.ReadWrite)
         );
 
-        var (code, _, error) = await _shop.AskAsync(command.Split(' '));
+        var (code, _, error) = await _shop.RunOnFolderAsync(command.Split(' '));
 
         // The earlier file was never opened for a change that could fail halfway.
         Assert.True(code == 0, error);
         Assert.Equal(before, earlier.ReadToEnd());
-        Assert.NotEqual(before, File.ReadAllText(_shop.Path(file)));
-        Assert.Equal(mode, File.GetUnixFileMode(_shop.Path(file)));
+        Assert.NotEqual(before, File.ReadAllText(_shop.GetPath(file)));
+        Assert.Equal(mode, File.GetUnixFileMode(_shop.GetPath(file)));
     }
 
     [Theory]
@@ -74,7 +74,9 @@ public sealed class SafeWriteTests : IDisposable
     {
         string[] names = ["web", "orders-db"];
 
-        var results = await Task.WhenAll(names.Select(name => _shop.AskAsync([.. Accept.Split(' '), name, "--where", where])));
+        var results = await Task.WhenAll(
+            names.Select(name => _shop.RunOnFolderAsync([.. Accept.Split(' '), name, "--where", where]))
+        );
 
         Assert.All(results, result => Assert.True(result.Code == 0, result.Error));
         Assert.Equal(0, (await _shop.ScanAsync("--strict")).Code);
@@ -108,7 +110,7 @@ public sealed class SafeWriteTests : IDisposable
     {
         _shop.Write(RepositoryLock.FileName, "");
 
-        Assert.Equal(0, (await _shop.AskAsync("baseline", "create")).Code);
+        Assert.Equal(0, (await _shop.RunOnFolderAsync("baseline", "create")).Code);
         Assert.Equal(["app.yaml", "baseline.json"], ListFiles());
     }
 }

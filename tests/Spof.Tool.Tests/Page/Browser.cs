@@ -4,7 +4,9 @@ using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Page;
 
-/// <summary>One headless Chromium for the tests of a class: the one that SPOF_BROWSER names, else one of the PATH. They skip where there is none.</summary>
+/// <summary>
+/// Provides one headless Chromium for a test class, from SPOF_BROWSER or else from the PATH. Tests are skipped if there is none.
+/// </summary>
 public sealed class Browser : IAsyncLifetime
 {
     private readonly TemporaryFolder _folder = new();
@@ -15,7 +17,7 @@ public sealed class Browser : IAsyncLifetime
         if (
             (
                 Environment.GetEnvironmentVariable("SPOF_BROWSER")
-                ?? Programs.Find("chromium", "chromium-browser", "google-chrome")
+                ?? ExternalPrograms.Find("chromium", "chromium-browser", "google-chrome")
             ) is
             { } path
         )

@@ -8,11 +8,11 @@ using Spof.Analysis.Tests.Oracle;
 using Spof.Model;
 using Spof.Tool.Tests.Output;
 using Spof.Tool.Tests.Samples;
-using Shop = Spof.Tool.Tests.Commands.Shop;
+using ShopFixture = Spof.Tool.Tests.Commands.ShopFixture;
 
 namespace Spof.Tool.Tests.Page;
 
-/// <summary>The report in a real browser.</summary>
+/// <summary>Tests the HTML report in a real browser.</summary>
 public sealed class PageTests(Browser browser) : IClassFixture<Browser>
 {
     private const string Database = "k8s:shop/StatefulSet/orders-db";
@@ -38,7 +38,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
             state
         );
 
-    private static Task<string> TextAsync(IPage page, string selector) =>
+    private static Task<string> GetTextAsync(IPage page, string selector) =>
         page.EvaluateFunctionAsync<string>("selector => document.querySelector(selector).textContent", selector);
 
     private static async Task TabToAsync(IPage page, string text)
@@ -59,7 +59,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await page.Keyboard.PressAsync("Enter");
     }
 
-    private static SystemModel SystemOf(DeploymentTarget target) =>
+    private static SystemModel CreateSystem(DeploymentTarget target) =>
         new()
         {
             Name = "random",
@@ -68,10 +68,10 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         };
 
     [Fact]
-    public async Task It_asks_for_nothing_but_itself_keeps_its_policy_and_shows_a_hostile_name_as_text()
+    public async Task The_page_makes_no_requests_obeys_its_security_policy_and_shows_a_malicious_name_as_text()
     {
-        using var shop = new Shop();
-        shop.Write("deploy/app.yaml", FormatTests.Hostile(Shop.Manifest));
+        using var shop = new ShopFixture();
+        shop.Write("deploy/app.yaml", FormatTests.InjectMaliciousName(ShopFixture.Manifest));
         await using var page = await browser.NewPageAsync();
         List<string> requests = [],
             complaints = [];
@@ -79,7 +79,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         page.Console += (_, e) => complaints.Add(e.Message.Text);
         page.PageError += (_, e) => complaints.Add(e.Message);
 
-        await browser.OpenAsync(page, await Scanned.FolderAsync(shop.Folder));
+        await browser.OpenAsync(page, await Scanned.ScanFolderAsync(shop.Folder));
         foreach (var view in Views)
         {
             await ShowAsync(page, view);
@@ -87,7 +87,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         }
 
         await ShowAsync(page, "");
-        Assert.Contains("<img src=x>", await TextAsync(page, "main"), StringComparison.Ordinal);
+        Assert.Contains("<img src=x>", await GetTextAsync(page, "main"), StringComparison.Ordinal);
         Assert.StartsWith(
             "file:",
             Assert.Single(requests, url => !url.StartsWith("data:", StringComparison.Ordinal)),
@@ -102,26 +102,26 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     }
 
     [Fact]
-    public async Task The_keyboard_alone_makes_a_part_disappear_and_tries_its_fix_and_the_address_keeps_that()
+    public async Task The_keyboard_alone_can_fail_a_component_and_try_its_fix_and_the_URL_keeps_the_state()
     {
-        var sample = await Scanned.SampleAsync("FragileShop");
+        var sample = await Scanned.ScanSampleAsync("FragileShop");
         await using var page = await browser.NewPageAsync();
         await browser.OpenAsync(page, sample);
 
         await TabToAsync(page, "Map");
         await TabToAsync(page, "orders-db");
         await TabToAsync(page, "Simulate failure");
-        Assert.Equal("Without orders-db: 4 of 6 services are affected.", await TextAsync(page, "[role=status]"));
+        Assert.Equal("Without orders-db: 4 of 6 services are affected.", await GetTextAsync(page, "[role=status]"));
         await TabToAsync(page, "Add a standby");
         await browser.OpenAsync(page, sample, new Uri(page.Url).Fragment[1..]);
 
-        Assert.Equal("Without orders-db: no service is affected.", await TextAsync(page, "[role=status]"));
+        Assert.Equal("Without orders-db: no service is affected.", await GetTextAsync(page, "[role=status]"));
     }
 
     [Theory]
     [InlineData("light", 1440)]
     [InlineData("dark", 390)]
-    public async Task Axe_finds_no_violation_and_nothing_overlaps_or_is_cut_in_any_view(string theme, int width)
+    public async Task Axe_finds_no_violation_and_nothing_overlaps_or_is_clipped_in_any_view(string theme, int width)
     {
         const string Defects = """
             () => {
@@ -140,7 +140,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
             }
             """;
         await using var page = await browser.NewPageAsync(width);
-        await browser.OpenAsync(page, await Scanned.SampleAsync("FragileShop"));
+        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"));
         await page.EvaluateExpressionAsync(new BundledAxeScriptProvider().GetScript());
         foreach (var view in Views)
         {
@@ -155,26 +155,30 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     }
 
     [Fact]
-    public async Task It_opens_with_the_services_and_a_service_opens_to_its_routes()
+    public async Task The_page_opens_with_the_services_and_a_service_expands_to_its_routes()
     {
         await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.SampleAsync("FragileShop"));
+        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"));
 
         await page.ClickAsync(".services summary");
         await page.WaitForSelectorAsync(".routes li");
 
-        Assert.Equal("7 single points of failure, 2 other findings.", await TextAsync(page, "h1"));
-        Assert.Contains("orders3 routesrequires orders-db", await TextAsync(page, ".services summary"), StringComparison.Ordinal);
-        Assert.StartsWith("GET /ordersrequires orders-db", await TextAsync(page, ".routes li"), StringComparison.Ordinal);
+        Assert.Equal("7 single points of failure, 2 other findings.", await GetTextAsync(page, "h1"));
+        Assert.Contains(
+            "orders3 routesrequires orders-db",
+            await GetTextAsync(page, ".services summary"),
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith("GET /ordersrequires orders-db", await GetTextAsync(page, ".routes li"), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("FragileShop")]
     [InlineData("ResilientShop")]
-    public async Task It_shows_each_service_in_the_state_that_fail_reports(string sample)
+    public async Task The_page_shows_each_service_in_the_state_that_the_fail_command_reports(string sample)
     {
-        var assessment = await Scanned.SampleAsync(sample);
-        var target = assessment.System.JudgedTargets.Single();
+        var assessment = await Scanned.ScanSampleAsync(sample);
+        var target = assessment.System.AnalyzedTargets.Single();
         await using var page = await browser.NewPageAsync();
         await browser.OpenAsync(page, assessment);
         foreach (var id in target.Components.Where(c => c.CanFail).Select(c => c.Id).Concat(target.Domains.Select(d => d.Id)))
@@ -184,34 +188,34 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
                 "[...document.querySelectorAll('.states summary')].map(row => row.innerText.match(/^\\S+/)[0] + row.lastChild.textContent.replaceAll(' ', ''))"
             );
 
-            var expected = WhatIf
-                .Lose(assessment.System, target.Id, [id])
+            var expected = FailureSimulator
+                .SimulateFailure(assessment.System, target.Id, [id])
                 .Services.Select(s => $"{s.Service.Name}{s.State}".ToLowerInvariant());
             Assert.Equal(expected.Order(), shown.Order());
         }
     }
 
     [Fact]
-    public async Task It_prints_with_its_evidence()
+    public async Task The_printed_page_includes_the_evidence()
     {
         await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.SampleAsync("FragileShop"));
+        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"));
         var pdf = Encoding.Latin1.GetString(await page.PdfDataAsync());
         Assert.StartsWith("%PDF", pdf, StringComparison.Ordinal);
         Assert.InRange(pdf.Split("/Type /Page\n").Length - 1, 3, 12);
     }
 
     [Fact]
-    public async Task Where_too_little_is_known_it_gives_no_all_clear()
+    public async Task The_page_gives_no_all_clear_if_too_much_is_unknown()
     {
-        using var folder = new TemporaryFolder().With("Pulumi.yaml", "name: shop\nruntime: dotnet\n");
+        using var folder = new TemporaryFolder().WithFile("Pulumi.yaml", "name: shop\nruntime: dotnet\n");
         await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.FolderAsync(folder.Root));
-        Assert.StartsWith("Inconclusive", await TextAsync(page, "h1"), StringComparison.Ordinal);
+        await browser.OpenAsync(page, await Scanned.ScanFolderAsync(folder.Root));
+        Assert.StartsWith("Inconclusive", await GetTextAsync(page, "h1"), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Its_simulation_equals_the_engine_on_a_thousand_random_systems()
+    public async Task The_page_simulation_matches_the_engine_on_a_thousand_random_systems()
     {
         await using var page = await browser.NewPageAsync();
         await page.AddScriptTagAsync(
@@ -223,7 +227,8 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
             {
                 var (random, target) = (new Random(seed), RandomSystems.Create(seed));
 
-                // In every third one, a part lives on one instance of another; in every second one, load moves between alternatives.
+                // In every third system, a component runs on one instance of another. In every second system, load moves between
+                // alternatives.
                 target =
                     seed % 3 > 0
                         ? target
@@ -237,7 +242,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
                                 }
                             ),
                         };
-                var system = SystemOf(
+                var system = CreateSystem(
                     target =
                         seed % 2 == 0
                             ? target
@@ -248,16 +253,16 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
                                     .. target.Components.Select(c =>
                                         c with
                                         {
-                                            Capacity = SystemBuilder.Declared(random.Next(150), 100),
+                                            Capacity = SystemBuilder.CreateCapacity(random.Next(150), 100),
                                         }
                                     ),
                                 ],
                             }
                 );
-                LostNode[] nodes =
+                FailedNode[] nodes =
                 [
-                    .. target.Components.Select(c => new LostNode(c.Id, c.CanFail && random.Next(3) == 0 ? 1 : null)),
-                    .. target.Domains.Select(d => new LostNode(d.Id)),
+                    .. target.Components.Select(c => new FailedNode(c.Id, c.CanFail && random.Next(3) == 0 ? 1 : null)),
+                    .. target.Domains.Select(d => new FailedNode(d.Id)),
                 ];
                 var losses = Enumerable
                     .Range(1, 4)
@@ -265,10 +270,14 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
                     .ToArray();
                 return (
                     Seed: seed,
-                    Model: new LossModel(system, target),
+                    Model: new FailureSimulationModel(system, target),
                     Losses: losses,
                     Answers: losses
-                        .Select(lost => string.Concat(WhatIf.Lose(system, target.Id, lost).Outcomes.Select(o => (int)o.State)))
+                        .Select(lost =>
+                            string.Concat(
+                                FailureSimulator.SimulateFailure(system, target.Id, lost).Outcomes.Select(o => (int)o.State)
+                            )
+                        )
                         .ToArray()
                 );
             })

@@ -3,32 +3,34 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Pipelines;
 
-/// <summary>The shell parts of the action, the templates and the hooks run as they are written, on a pull request that takes an instance away.</summary>
+/// <summary>
+/// Runs the unmodified shell scripts of the action, the templates and the hooks on a pull request that removes an instance.
+/// </summary>
 public sealed class PipelineTests : IAsyncLifetime
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
     private readonly TemporaryFolder _runner = new();
     private string _base = "";
 
     public async ValueTask InitializeAsync()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The stand-in for the SDK is a script of Unix.");
-        _shop.Write("deploy/app.yaml", Shop.WithWeb(2));
-        _base = await Programs.CommitAsync(_shop.Folder);
-        _shop.Write("deploy/app.yaml", Shop.Manifest);
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
+        _base = await ExternalPrograms.CommitAsync(_shop.Folder);
+        _shop.Write("deploy/app.yaml", ShopFixture.Manifest);
 
-        // The pull request also adds its own result under each name of its base. No pipeline may take that for the baseline.
+        // The pull request also adds its own result under each name of its base. No pipeline may use those files as the baseline.
         await _shop.ScanAsync([
-            .. new[] { _base, "git:" + _base, "HEAD" }.SelectMany(name => new[] { "-o", "json=" + _shop.Path(name) }),
+            .. new[] { _base, "git:" + _base, "HEAD" }.SelectMany(name => new[] { "-o", "json=" + _shop.GetPath(name) }),
         ]);
-        await Programs.CommitAsync(_shop.Folder);
+        await ExternalPrograms.CommitAsync(_shop.Folder);
 
-        // The tests of the package install the tool; here the SDK hands on to the one that is built.
-        _runner.With(
+        // The package tests cover the installation of the tool. Here, the SDK stub forwards to the built tool.
+        _runner.WithFile(
             "bin/dotnet",
             "#!/bin/sh\ncase \"$1 $2\" in 'tool restore') exit ;; 'tool exec') shift 5 ;; *) shift ;; esac\nexec spof \"$@\"\n"
         );
-        await Programs.RunAsync(_runner.Root, ["chmod", "+x", "bin/dotnet"]);
+        await ExternalPrograms.RunAsync(_runner.Root, ["chmod", "+x", "bin/dotnet"]);
     }
 
     public ValueTask DisposeAsync()
@@ -41,25 +43,25 @@ public sealed class PipelineTests : IAsyncLifetime
     private static YamlNode Read(string file) =>
         YamlReader.Read(file, File.ReadAllText(Path.Join(Repository.Root, file))).Documents.Single();
 
-    private Task<(int Code, string Out, string Error)> BashAsync(
+    private Task<(int Code, string Out, string Error)> RunBashAsync(
         string script,
         string? folder,
         params (string, string)[] variables
     ) =>
-        Programs.RunAsync(
+        ExternalPrograms.RunAsync(
             folder ?? _shop.Folder,
             ["bash", "-e", "-c", script],
             [("PATH", $"{_runner["bin"]}:{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}"), .. variables]
         );
 
-    /// <summary>One step of the action, with the defaults of its inputs.</summary>
-    private Task<(int Code, string Out, string Error)> StepAsync(
+    /// <summary>Runs one step of the action with the default inputs.</summary>
+    private Task<(int Code, string Out, string Error)> RunStepAsync(
         string script,
         string? folder,
         params (string, string)[] variables
     )
     {
-        Programs.Require("jq", "curl");
+        ExternalPrograms.Require("jq", "curl");
         var action = Read("action.yml");
         var step = action["runs"]!["steps"]!.Items.Single(s =>
             s["run"]?.Text?.Contains(script, StringComparison.Ordinal) == true
@@ -73,7 +75,7 @@ public sealed class PipelineTests : IAsyncLifetime
             context["github.event.pull_request.base.sha"],
             context["github.event.pull_request.number"]
         ) = (_runner["reports"], _base, "7");
-        return BashAsync(
+        return RunBashAsync(
             step["run"]!.Text!,
             folder,
             [
@@ -90,12 +92,12 @@ public sealed class PipelineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_action_fetches_the_base_of_a_shallow_clone_and_tells_what_is_new()
+    public async Task The_action_fetches_the_base_of_a_shallow_clone_and_reports_new_findings()
     {
-        await Programs.GitAsync(_runner.Root, "clone", "--quiet", "--depth=1", "file://" + _shop.Folder, "clone");
-        var head = await Programs.GitAsync(_shop.Folder, "rev-parse", "--verify", "HEAD");
+        await ExternalPrograms.RunGitAsync(_runner.Root, "clone", "--quiet", "--depth=1", "file://" + _shop.Folder, "clone");
+        var head = await ExternalPrograms.RunGitAsync(_shop.Folder, "rev-parse", "--verify", "HEAD");
 
-        var (code, log, error) = await StepAsync(
+        var (code, log, error) = await RunStepAsync(
             "scan.sh",
             _runner["clone"],
             ("GITHUB_REF", "refs/pull/7/merge"),
@@ -122,19 +124,19 @@ public sealed class PipelineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_tool_that_does_not_start_is_a_failure_and_no_finding()
+    public async Task A_tool_that_does_not_start_is_a_failure_and_not_a_finding()
     {
-        await StepAsync("scan.sh", null, ("TOOL_COMMAND", "false"));
+        await RunStepAsync("scan.sh", null, ("TOOL_COMMAND", "false"));
         Assert.Equal(["exit-code=2"], await File.ReadAllLinesAsync(_runner["outputs"]));
     }
 
     [Fact]
-    public async Task There_is_one_comment_at_most_and_none_while_there_is_nothing_to_say()
+    public async Task At_most_one_comment_is_posted_and_none_if_there_is_nothing_to_report()
     {
         const string Mark = "<!-- spof:system -->\n";
-        using var forge = new Forge();
-        forge.Comments.AddRange(Enumerable.Repeat(Mark + "Looks good.", Forge.OfPeople));
-        _runner.With("reports/summary.md", Mark + "Summary");
+        using var forge = new FakeGitHubServer();
+        forge.Comments.AddRange(Enumerable.Repeat(Mark + "Looks good.", FakeGitHubServer.OfPeople));
+        _runner.WithFile("reports/summary.md", Mark + "Summary");
 
         Assert.Empty(await CommentAsync(""));
         Assert.Equal([Mark + "\"one\" $HOME"], await CommentAsync(Mark + "\"one\" $HOME"));
@@ -145,20 +147,20 @@ public sealed class PipelineTests : IAsyncLifetime
 
         async Task<IEnumerable<string>> CommentAsync(string text)
         {
-            _runner.With("reports/comment.md", text);
-            Assert.Equal(0, (await StepAsync("comment.sh", null, ("GITHUB_API_URL", forge.Address), ("no_proxy", "*"))).Code);
-            return forge.Comments.Skip(Forge.OfPeople);
+            _runner.WithFile("reports/comment.md", text);
+            Assert.Equal(0, (await RunStepAsync("comment.sh", null, ("GITHUB_API_URL", forge.Address), ("no_proxy", "*"))).Code);
+            return forge.Comments.Skip(FakeGitHubServer.OfPeople);
         }
     }
 
     [Fact]
-    public async Task Actionlint_takes_the_workflow_of_init_with_this_action()
+    public async Task Actionlint_accepts_the_workflow_that_init_generates_with_this_action()
     {
-        await Shop.RunAsync("init", _shop.Folder, "--ci", "github");
-        var workflow = await File.ReadAllTextAsync(_shop.Path(".github/workflows/spof.yml"));
+        await ShopFixture.RunAsync("init", _shop.Folder, "--ci", "github");
+        var workflow = await File.ReadAllTextAsync(_shop.GetPath(".github/workflows/spof.yml"));
         Assert.Contains($"/SpofAnalyzers@v{CommandLine.Version}\n", workflow, StringComparison.Ordinal);
 
-        // An action of the same repository is checked too, and the inputs that it is given.
+        // Actionlint also checks an action in the same repository, and its inputs.
         _shop.Write("action.yml", await File.ReadAllTextAsync(Path.Join(Repository.Root, "action.yml")));
         _shop.Write(
             ".github/workflows/local.yml",
@@ -174,15 +176,15 @@ public sealed class PipelineTests : IAsyncLifetime
             _shop.Write($".github/workflows/{Path.GetFileName(own)}", await File.ReadAllTextAsync(own));
         }
 
-        var (code, said, _) = await Programs.RunAsync(_shop.Folder, ["actionlint"]);
+        var (code, said, _) = await ExternalPrograms.RunAsync(_shop.Folder, ["actionlint"]);
         Assert.True(code == 0, said);
     }
 
     [Fact]
-    public async Task The_step_for_Azure_logs_what_is_new_and_uploads_what_it_wrote()
+    public async Task The_Azure_step_logs_new_findings_and_uploads_its_reports()
     {
         var script = Read("templates/azure/spof.yml")["steps"]!.Items[1]["bash"]!.Text!;
-        var (code, log, _) = await BashAsync(
+        var (code, log, _) = await RunBashAsync(
             script,
             null,
             ("SCANNED", "."),
@@ -201,10 +203,10 @@ public sealed class PipelineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_job_for_GitLab_writes_each_artifact_that_it_names()
+    public async Task The_GitLab_job_writes_each_declared_artifact()
     {
         var job = Read("templates/gitlab/spof.yml")["spof"]!;
-        var (code, _, error) = await BashAsync(
+        var (code, _, error) = await RunBashAsync(
             string.Join('\n', job["script"]!.Items.Select(line => line.Text)),
             null,
             ("SCANNED", "."),
@@ -214,16 +216,16 @@ public sealed class PipelineTests : IAsyncLifetime
         Assert.Equal((1, "gate: 1 new error (fail-on error)\n"), (code, error));
         Assert.All(
             job["artifacts"]!["reports"]!.Entries.Select(report => report.Value).Concat(job["artifacts"]!["paths"]!.Items),
-            file => Assert.True(File.Exists(_shop.Path(file.Text!)))
+            file => Assert.True(File.Exists(_shop.GetPath(file.Text!)))
         );
     }
 
     [Fact]
-    public async Task The_hooks_say_nothing_until_a_commit_makes_something_worse()
+    public async Task The_hooks_print_nothing_until_a_commit_causes_a_regression()
     {
         var hooks = Read(".pre-commit-hooks.yaml").Items.Select(hook => hook["entry"]!.Text!).ToArray();
-        Assert.Equal((0, "", ""), await BashAsync(hooks[0], null));
-        await Programs.GitAsync(_shop.Folder, "reset", "--soft", _base, "--");
-        Assert.Equal(1, (await BashAsync(hooks[1], null)).Code);
+        Assert.Equal((0, "", ""), await RunBashAsync(hooks[0], null));
+        await ExternalPrograms.RunGitAsync(_shop.Folder, "reset", "--soft", _base, "--");
+        Assert.Equal(1, (await RunBashAsync(hooks[1], null)).Code);
     }
 }

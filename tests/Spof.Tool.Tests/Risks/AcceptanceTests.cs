@@ -3,10 +3,10 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Risks;
 
-/// <summary>Accepting the risk of one finding, from the file to the exit code.</summary>
+/// <summary>Tests risk acceptance end to end, from the acceptance file to the exit code.</summary>
 public sealed class AcceptanceTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public AcceptanceTests() =>
         _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]\nrules: { SPOF7001: { level: error } }");
@@ -22,7 +22,7 @@ public sealed class AcceptanceTests : IDisposable
     private Task<(int Code, string Out, string Error)> ScanAsync(params string[] args) =>
         _shop.ScanInFullAsync([.. args, "--now", "2027-01-15"]);
 
-    private async Task<JsonElement> OrdersDbAsync()
+    private async Task<JsonElement> ScanOrdersDbFindingAsync()
     {
         var (_, json, _) = await ScanAsync("--format", "json");
         return JsonDocument
@@ -35,7 +35,7 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Fact]
-    public async Task A_finding_is_accepted_by_the_digits_that_its_text_shows()
+    public async Task A_finding_is_accepted_by_the_id_shown_in_the_text_report()
     {
         var (code, before, _) = await ScanAsync();
         Assert.Equal(1, code);
@@ -61,10 +61,10 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Fact]
-    public async Task An_accepted_finding_stays_in_the_result_and_leaves_SARIF()
+    public async Task An_accepted_finding_stays_in_the_result_and_is_omitted_from_SARIF()
     {
         Accept("rule: SPOF7001, node: orders-db");
-        var acceptance = (await OrdersDbAsync()).GetProperty("acceptance");
+        var acceptance = (await ScanOrdersDbFindingAsync()).GetProperty("acceptance");
         Assert.Equal(
             ("accepted", "team-orders", "2027-03-31", "OPS-1"),
             (
@@ -87,7 +87,7 @@ public sealed class AcceptanceTests : IDisposable
     [InlineData("2027-01-14", "grace", "warning", 0)]
     [InlineData("2027-01-01", "grace", "warning", 0)]
     [InlineData("2026-12-31", "expired", "error", 1)]
-    public async Task The_last_day_counts_and_after_it_the_finding_comes_back_first_as_a_warning(
+    public async Task An_acceptance_includes_its_last_day_and_the_finding_then_returns_first_as_a_warning(
         string until,
         string state,
         string level,
@@ -95,7 +95,7 @@ public sealed class AcceptanceTests : IDisposable
     )
     {
         Accept("rule: SPOF7001, node: orders-db", until);
-        var finding = await OrdersDbAsync();
+        var finding = await ScanOrdersDbFindingAsync();
         Assert.Equal(
             (state, level),
             (finding.GetProperty("acceptance").GetProperty("state").GetString(), finding.GetProperty("level").GetString())
@@ -115,7 +115,7 @@ public sealed class AcceptanceTests : IDisposable
     [InlineData("rule: SPOF7002, node: orders-db", "the acceptance of SPOF7002 of 'orders-db' is stale")]
     [InlineData("finding: 0123456789", "the acceptance of 0123456789 is stale")]
     [InlineData("rule: SPOF7001, node: orders-db, entryPoints: [admin]", "does not cover web; the finding stays open")]
-    public async Task An_entry_that_accepts_nothing_is_listed_and_breaks_nothing(string which, string note)
+    public async Task An_entry_that_matches_no_finding_is_listed_and_does_not_fail_the_scan(string which, string note)
     {
         Accept(which);
         var (code, text, _) = await ScanAsync("--fail-on", "none", "--strict");
@@ -129,7 +129,7 @@ public sealed class AcceptanceTests : IDisposable
     [InlineData("2027-03-31", "2027-01-01", 0)]
     [InlineData("2026-01-01", "2027-03-31", 0)]
     [InlineData("2026-01-01", "2026-02-01", 1)]
-    public async Task Of_two_entries_for_one_finding_the_one_with_the_later_day_counts_and_the_second_is_listed(
+    public async Task The_later_of_two_acceptances_for_a_finding_applies_and_the_duplicate_is_listed(
         string first,
         string second,
         int expected
@@ -148,7 +148,7 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Fact]
-    public async Task What_was_accepted_until_a_day_that_is_over_is_called_expired()
+    public async Task An_acceptance_past_its_date_is_reported_as_expired()
     {
         Accept("rule: SPOF7001, node: orders-db", "2026-11-20");
         var text = (await ScanAsync()).Out;
@@ -161,7 +161,7 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Fact]
-    public async Task A_void_entry_leaves_the_finding_and_says_which_field_is_wrong()
+    public async Task An_invalid_entry_accepts_nothing_and_the_wrong_field_is_named()
     {
         Accept("rule: SPOF7001, node: orders-db", "soon");
         var (code, text, _) = await ScanAsync();
@@ -174,10 +174,13 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Fact]
-    public async Task A_node_name_that_fits_several_makes_the_entry_void()
+    public async Task An_ambiguous_node_name_makes_the_entry_invalid()
     {
-        _shop.Write("deploy/other.yaml", Shop.Manifest.Replace("namespace: shop", "namespace: blog", StringComparison.Ordinal));
-        File.Delete(_shop.Path("spof.yml"));
+        _shop.Write(
+            "deploy/other.yaml",
+            ShopFixture.Manifest.Replace("namespace: shop", "namespace: blog", StringComparison.Ordinal)
+        );
+        File.Delete(_shop.GetPath("spof.yml"));
         Accept("rule: SPOF7001, node: orders-db");
         var (code, text, _) = await ScanAsync();
         Assert.Equal(1, code);
@@ -196,7 +199,7 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Fact]
-    public async Task A_wrong_day_is_a_failure()
+    public async Task An_invalid_date_fails_the_command()
     {
         var (code, _, error) = await _shop.ScanInFullAsync("--now", "tomorrow");
         Assert.Equal((2, true), (code, error.Contains("--now: 'tomorrow' is not a date", StringComparison.Ordinal)));

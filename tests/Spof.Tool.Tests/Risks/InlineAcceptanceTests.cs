@@ -3,7 +3,9 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Risks;
 
-/// <summary>A comment or annotation accepts the findings of one rule about the resource that it stands on, and about no other.</summary>
+/// <summary>
+/// Verifies that a comment or annotation accepts the findings of one rule only for the resource that it is attached to.
+/// </summary>
 public sealed class InlineAcceptanceTests
 {
     private const string Statement = "SPOF7001 until=2027-03-31 owner=team-orders -- moves in spring";
@@ -77,11 +79,13 @@ public sealed class InlineAcceptanceTests
 
     private static async Task<JsonElement> ScanAsync(string file, string text)
     {
-        using var folder = new TemporaryFolder().With(file, text);
-        return JsonElement.Parse((await Shop.RunAsync("scan", folder.Root, "--now", "2027-01-15", "--format", "json")).Out);
+        using var folder = new TemporaryFolder().WithFile(file, text);
+        return JsonElement.Parse(
+            (await ShopFixture.RunAsync("scan", folder.Root, "--now", "2027-01-15", "--format", "json")).Out
+        );
     }
 
-    private static string[] With(string member, JsonElement result) =>
+    private static string[] GetFindingsWithProperty(string member, JsonElement result) =>
         [
             .. result
                 .GetProperty("findings")
@@ -102,10 +106,13 @@ public sealed class InlineAcceptanceTests
         "metadata: { labels: { app: orders-db } }",
         $"metadata:\n      labels: {{ app: orders-db }}\n      annotations:\n        spof/accept: |\n          {Statement}"
     )]
-    public async Task On_an_object_of_Kubernetes_or_its_pod_template(string part, string replaced) =>
+    public async Task An_acceptance_can_be_on_a_Kubernetes_object_or_its_pod_template(string part, string replaced) =>
         Assert.Equal(
             ["orders-db"],
-            With("acceptance", await ScanAsync("app.yaml", Shop.Manifest.Replace(part, replaced, StringComparison.Ordinal)))
+            GetFindingsWithProperty(
+                "acceptance",
+                await ScanAsync("app.yaml", ShopFixture.Manifest.Replace(part, replaced, StringComparison.Ordinal))
+            )
         );
 
     [Theory]
@@ -121,10 +128,15 @@ public sealed class InlineAcceptanceTests
         "INSIDE",
         "\"spof/accept\": \"SPOF7001 until=2027-03-31 owner=me -- test data\""
     )]
-    public async Task On_or_above_a_resource_of_each_format(string file, string text, string place, string written) =>
+    public async Task An_acceptance_can_be_on_or_above_a_resource_in_every_format(
+        string file,
+        string text,
+        string place,
+        string written
+    ) =>
         Assert.Equal(
             ["db"],
-            With(
+            GetFindingsWithProperty(
                 "acceptance",
                 await ScanAsync(
                     file,
@@ -136,18 +148,18 @@ public sealed class InlineAcceptanceTests
         );
 
     [Fact]
-    public async Task The_last_line_of_a_block_or_document_is_not_about_the_next_one()
+    public async Task An_acceptance_on_the_last_line_of_a_block_or_document_does_not_apply_to_the_next()
     {
         var compose = Compose
             .Replace("ABOVE", $"  # spof:accept {Statement}", StringComparison.Ordinal)
             .Replace("INSIDE", "", StringComparison.Ordinal);
-        Assert.Equal(["web"], With("acceptance", await ScanAsync("compose.yaml", compose)));
+        Assert.Equal(["web"], GetFindingsWithProperty("acceptance", await ScanAsync("compose.yaml", compose)));
         Assert.Empty(
-            With(
+            GetFindingsWithProperty(
                 "acceptance",
                 await ScanAsync(
                     "app.yaml",
-                    Shop.Manifest.Replace(
+                    ShopFixture.Manifest.Replace(
                         "---\napiVersion: apps/v1",
                         $"# spof:accept {Statement}\n---\napiVersion: apps/v1",
                         StringComparison.Ordinal
@@ -158,9 +170,9 @@ public sealed class InlineAcceptanceTests
     }
 
     [Fact]
-    public async Task One_on_an_item_of_a_list_is_about_that_item_and_not_about_a_host_that_it_names()
+    public async Task An_acceptance_on_a_list_item_applies_to_the_item_and_not_to_a_host_it_references()
     {
-        var items = Shop
+        var items = ShopFixture
             .Manifest.Replace(
                 "postgres://orders-db/orders\" }",
                 "postgres://orders-db/orders\" }, { name: MAIN, value: \"postgres://db.example.org/main\" }",
@@ -171,7 +183,10 @@ public sealed class InlineAcceptanceTests
             .Select(item => "- " + item.Replace("\n", "\n  ", StringComparison.Ordinal));
         Assert.Equal(
             ["web"],
-            With("acceptance", await ScanAsync("app.yaml", "apiVersion: v1\nkind: List\nitems:\n" + string.Join('\n', items)))
+            GetFindingsWithProperty(
+                "acceptance",
+                await ScanAsync("app.yaml", "apiVersion: v1\nkind: List\nitems:\n" + string.Join('\n', items))
+            )
         );
     }
 
@@ -180,13 +195,13 @@ public sealed class InlineAcceptanceTests
     [InlineData("SPOF7001 owner=me until=2027-03-31", "is invalid: 'Reason' is missing")]
     [InlineData("SPOF7001 owner=me until=2030-01-01 -- for ever", "more than 365 days")]
     [InlineData("SPOF7004 owner=me until=2027-03-31 -- another rule", "is stale")]
-    public async Task One_that_is_wrong_or_about_nothing_accepts_nothing_and_is_told(string statement, string told)
+    public async Task An_invalid_or_unmatched_acceptance_accepts_nothing_and_is_reported(string statement, string told)
     {
         var result = await ScanAsync(
             "app.yaml",
-            Shop.Manifest.Replace(Database, $"{Database} # spof:accept {statement}", StringComparison.Ordinal)
+            ShopFixture.Manifest.Replace(Database, $"{Database} # spof:accept {statement}", StringComparison.Ordinal)
         );
-        Assert.Empty(With("acceptance", result));
+        Assert.Empty(GetFindingsWithProperty("acceptance", result));
         Assert.Contains(
             told,
             Assert.Single(result.GetProperty("remarks").EnumerateArray()).GetProperty("text").GetString(),
@@ -198,25 +213,25 @@ public sealed class InlineAcceptanceTests
     [InlineData("ignore-check.kube-linter.io/minimum-three-replicas: one is enough", true)]
     [InlineData("kube-score/ignore: container-resources, deployment-replicas", true)]
     [InlineData("ignore-check.kube-linter.io/latest-tag: about something else", false)]
-    public async Task What_another_scanner_passes_over_is_shown_and_not_accepted(string annotation, bool isShown)
+    public async Task A_suppression_for_another_scanner_is_shown_but_does_not_accept_the_finding(string annotation, bool isShown)
     {
         var result = await ScanAsync(
             "app.yaml",
-            Shop.Manifest.Replace(
+            ShopFixture.Manifest.Replace(
                 Database,
                 $"metadata:\n  name: orders-db\n  namespace: shop\n  annotations:\n    {annotation}\nspec:\n  replicas: 1",
                 StringComparison.Ordinal
             )
         );
-        Assert.Equal(isShown ? ["orders-db"] : [], With("acceptedElsewhere", result));
-        Assert.Empty(With("acceptance", result));
+        Assert.Equal(isShown ? ["orders-db"] : [], GetFindingsWithProperty("acceptedElsewhere", result));
+        Assert.Empty(GetFindingsWithProperty("acceptance", result));
     }
 
     [Fact]
-    public async Task So_is_a_skipped_check_of_Checkov() =>
+    public async Task A_skipped_Checkov_check_is_shown_but_does_not_accept_the_finding() =>
         Assert.Equal(
             ["db"],
-            With(
+            GetFindingsWithProperty(
                 "acceptedElsewhere",
                 await ScanAsync(
                     "main.tf",

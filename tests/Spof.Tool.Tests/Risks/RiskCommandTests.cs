@@ -4,15 +4,15 @@ namespace Spof.Tool.Tests.Risks;
 
 public sealed class RiskCommandTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> RiskAsync(params string[] args) =>
-        _shop.AskAsync(["risk", .. args, "--now", "2027-01-15"]);
+    private Task<(int Code, string Out, string Error)> RunRiskCommandAsync(params string[] args) =>
+        _shop.RunOnFolderAsync(["risk", .. args, "--now", "2027-01-15"]);
 
     private Task<(int Code, string Out, string Error)> AcceptAsync(string name, params string[] more) =>
-        RiskAsync([
+        RunRiskCommandAsync([
             "accept",
             name,
             "--owner",
@@ -26,28 +26,28 @@ public sealed class RiskCommandTests : IDisposable
     [Theory]
     [InlineData("file", ".spof/risks.yml")]
     [InlineData("inline", "deploy/app.yaml")]
-    public async Task A_risk_is_accepted_listed_renewed_and_pruned_where_it_is_written(string where, string file)
+    public async Task A_risk_is_accepted_listed_renewed_and_pruned_in_the_file_that_declares_it(string where, string file)
     {
         Assert.Equal(0, (await AcceptAsync("web", "--where", where, "--ticket", "OPS-1")).Code);
         Assert.Equal(0, (await AcceptAsync("orders-db", "--where", where)).Code);
         Assert.Equal(0, (await _shop.ScanAsync("--now", "2027-01-20", "--strict")).Code);
         Assert.Contains(
             $"web,SPOF7001,team x,2027-01-20,expires soon,\"it's: #later OPS-1\",{file}:",
-            (await RiskAsync("list", "--format", "csv")).Out,
+            (await RunRiskCommandAsync("list", "--format", "csv")).Out,
             StringComparison.Ordinal
         );
 
-        await RiskAsync("renew", "orders-db", "--until", "2027-06-30");
+        await RunRiskCommandAsync("renew", "orders-db", "--until", "2027-06-30");
         Assert.Equal(
             ["what", "web"],
-            (await RiskAsync("list", "--expiring", "30"))
+            (await RunRiskCommandAsync("list", "--expiring", "30"))
                 .Out.Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Select(line => line.Split(' ')[0])
         );
 
         _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]");
-        await RiskAsync("prune");
-        var left = await File.ReadAllTextAsync(_shop.Path(file));
+        await RunRiskCommandAsync("prune");
+        var left = await File.ReadAllTextAsync(_shop.GetPath(file));
         Assert.DoesNotContain("2027-01-20", left, StringComparison.Ordinal);
         Assert.DoesNotContain("OPS-1", left, StringComparison.Ordinal);
         Assert.Equal(0, (await _shop.ScanAsync("--now", "2027-06-30", "--strict")).Code);
@@ -61,12 +61,12 @@ public sealed class RiskCommandTests : IDisposable
     [InlineData("is not a date", "--until", "99999999999d")]
     [InlineData("is in the past", "--until", "2027-01-14")]
     [InlineData("also affects entry points", "--entry-point", "admin")]
-    public async Task What_a_scan_would_not_take_is_not_written(string said, params string[] options)
+    public async Task An_acceptance_that_a_scan_would_reject_is_not_written(string said, params string[] options)
     {
         var (code, _, error) = await AcceptAsync("web", options);
         Assert.Equal(2, code);
         Assert.Contains(said, error, StringComparison.Ordinal);
-        Assert.False(File.Exists(_shop.Path(".spof/risks.yml")));
+        Assert.False(File.Exists(_shop.GetPath(".spof/risks.yml")));
     }
 
     [Theory]
@@ -76,53 +76,57 @@ public sealed class RiskCommandTests : IDisposable
     public async Task A_period_is_written_as_a_date(string period, string date)
     {
         Assert.Equal(0, (await AcceptAsync("web", "--until", period)).Code);
-        Assert.Contains($"until: {date}\n", await File.ReadAllTextAsync(_shop.Path(".spof/risks.yml")), StringComparison.Ordinal);
+        Assert.Contains(
+            $"until: {date}\n",
+            await File.ReadAllTextAsync(_shop.GetPath(".spof/risks.yml")),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task A_renewal_and_the_list_take_a_period()
+    public async Task The_renew_and_list_commands_accept_a_period()
     {
         await AcceptAsync("web");
         Assert.Contains(
             "expires on 2027-02-14",
-            (await RiskAsync("renew", "web", "--until", "30d")).Out,
+            (await RunRiskCommandAsync("renew", "web", "--until", "30d")).Out,
             StringComparison.Ordinal
         );
-        Assert.Contains("web", (await RiskAsync("list", "--expiring", "30d")).Out, StringComparison.Ordinal);
-        Assert.DoesNotContain("web", (await RiskAsync("list", "--expiring", "4w")).Out, StringComparison.Ordinal);
-        Assert.Equal(2, (await RiskAsync("list", "--expiring", "soon")).Code);
+        Assert.Contains("web", (await RunRiskCommandAsync("list", "--expiring", "30d")).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("web", (await RunRiskCommandAsync("list", "--expiring", "4w")).Out, StringComparison.Ordinal);
+        Assert.Equal(2, (await RunRiskCommandAsync("list", "--expiring", "soon")).Code);
     }
 
     [Fact]
     public async Task A_dry_run_writes_nothing()
     {
         Assert.Contains("rule: SPOF7001", (await AcceptAsync("web", "-n")).Out, StringComparison.Ordinal);
-        Assert.False(Directory.Exists(_shop.Path(".spof")));
+        Assert.False(Directory.Exists(_shop.GetPath(".spof")));
     }
 
     [Fact]
-    public async Task Nothing_is_pruned_while_a_file_is_broken()
+    public async Task Nothing_is_pruned_while_a_file_is_malformed()
     {
         await AcceptAsync("web");
         _shop.Write("deploy/app.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: [");
-        Assert.Equal(2, (await RiskAsync("prune")).Code);
-        Assert.Contains("team x", await File.ReadAllTextAsync(_shop.Path(".spof/risks.yml")), StringComparison.Ordinal);
+        Assert.Equal(2, (await RunRiskCommandAsync("prune")).Code);
+        Assert.Contains("team x", await File.ReadAllTextAsync(_shop.GetPath(".spof/risks.yml")), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Nothing_but_a_comment_is_pruned_from_a_manifest_and_nothing_by_a_scan_of_another_deployment()
+    public async Task Pruning_removes_only_comments_from_a_manifest_and_nothing_when_another_deployment_is_scanned()
     {
-        var manifest = Shop.Manifest.Replace(
+        var manifest = ShopFixture.Manifest.Replace(
             "- name: web",
             "- name: web # spof:accept SPOF7004 until=2027-03-31 owner=me -- gone",
             StringComparison.Ordinal
         );
         _shop.Write("deploy/app.yaml", manifest);
-        Assert.Contains("Remove it by hand", (await RiskAsync("prune")).Out, StringComparison.Ordinal);
-        Assert.Equal(manifest, await File.ReadAllTextAsync(_shop.Path("deploy/app.yaml")));
+        Assert.Contains("Remove it by hand", (await RunRiskCommandAsync("prune")).Out, StringComparison.Ordinal);
+        Assert.Equal(manifest, await File.ReadAllTextAsync(_shop.GetPath("deploy/app.yaml")));
         Assert.Contains(
             "Omit --environment",
-            (await RiskAsync("prune", "--environment", "Staging")).Error,
+            (await RunRiskCommandAsync("prune", "--environment", "Staging")).Error,
             StringComparison.Ordinal
         );
     }
@@ -132,8 +136,8 @@ public sealed class RiskCommandTests : IDisposable
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links take a privilege there.");
         using var outside = new TemporaryFolder();
-        Directory.CreateSymbolicLink(_shop.Path(".spof"), outside.Root);
+        Directory.CreateSymbolicLink(_shop.GetPath(".spof"), outside.Root);
         Assert.Equal(2, (await AcceptAsync("web")).Code);
-        Assert.Empty(outside.Snapshot());
+        Assert.Empty(outside.TakeSnapshot());
     }
 }

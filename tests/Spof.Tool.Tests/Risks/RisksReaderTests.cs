@@ -9,7 +9,7 @@ public sealed class RisksReaderTests
     private static readonly DateOnly Today = new(2026, 11, 24);
 
     [Fact]
-    public void An_entry_is_read_with_all_it_says()
+    public void All_fields_of_an_entry_are_read()
     {
         var risks = RisksReader.Read(
             "risks.yml",
@@ -28,12 +28,12 @@ public sealed class RisksReaderTests
         Assert.Equal(
             ("7F3a19c2", "team-orders", "Migration in Q1", new DateOnly(2027, 3, 31), "OPS-4411", 1),
             (
-                risks.Entries[0].Finding,
+                risks.Entries[0].FingerprintPrefix,
                 risks.Entries[0].Owner,
                 risks.Entries[0].Reason,
-                risks.Entries[0].Until,
+                risks.Entries[0].ExpiryDate,
                 risks.Entries[0].Ticket,
-                risks.Entries[0].At.Line
+                risks.Entries[0].Location.Line
             )
         );
         Assert.Equal(
@@ -58,7 +58,7 @@ public sealed class RisksReaderTests
         "just a text",
         "an entry must be a mapping with the keys finding, rule, node, entryPoints, owner, reason, until, ticket"
     )]
-    public void A_wrong_field_makes_the_entry_void_and_is_named_with_its_line(string entry, string message)
+    public void An_invalid_field_invalidates_the_entry_and_is_reported_with_its_line(string entry, string message)
     {
         var risks = RisksReader.Read("risks.yml", "# risks\n- " + entry, Today);
         Assert.Empty(risks.Entries);
@@ -70,13 +70,13 @@ public sealed class RisksReaderTests
     }
 
     [Fact]
-    public void A_void_entry_leaves_the_others_valid() =>
+    public void An_invalid_entry_does_not_affect_the_others() =>
         Assert.Single(
             RisksReader.Read("risks.yml", $"- {{ finding: x, {Signed} }}\n- {{ finding: 7f3a19c2, {Signed} }}", Today).Entries
         );
 
     [Fact]
-    public void A_year_ahead_is_not_too_far() =>
+    public void An_expiry_date_one_year_ahead_is_allowed() =>
         Assert.Single(
             RisksReader.Read("risks.yml", "- { finding: 7f3a19c2, owner: a, reason: b, until: 2027-11-24 }", Today).Entries
         );
@@ -94,7 +94,7 @@ public sealed class RisksReaderTests
     [Theory]
     [InlineData("risks: []", "risks.yml:1: the file must be a list")]
     [InlineData("- a: b: c", "risks.yml:1: ")]
-    public void A_file_that_is_no_list_is_a_failure(string text, string message) =>
+    public void A_file_that_is_not_a_list_is_an_error(string text, string message) =>
         Assert.StartsWith(
             message,
             Assert.Throws<SettingsException>(() => RisksReader.Read("risks.yml", text, Today)).Message,

@@ -3,13 +3,16 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Risks;
 
-/// <summary>An <c>[AcceptSpof]</c> in the code is judged as an entry of the file is. The package with the attribute need not be restored.</summary>
+/// <summary>
+/// Verifies that <c>[AcceptSpof]</c> in code is evaluated like an entry of the acceptance file, even if the attribute's package
+/// is not restored.
+/// </summary>
 public sealed class StatedAcceptanceTests : IDisposable
 {
     private const string Full =
         "[AcceptSpof(\"SPOF3006\", Owner = \"team-prices\", Until = \"2027-03-31\", Reason = \"replaced in Q1\")]";
 
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
@@ -35,18 +38,18 @@ public sealed class StatedAcceptanceTests : IDisposable
         return JsonDocument.Parse(json).RootElement;
     }
 
-    private static JsonElement Finding(JsonElement result) =>
+    private static JsonElement GetFinding(JsonElement result) =>
         result.GetProperty("findings").EnumerateArray().Single(f => f.GetProperty("ruleId").GetString() == "SPOF3006");
 
-    private static string? State(JsonElement finding) =>
+    private static string? GetAcceptanceState(JsonElement finding) =>
         finding.TryGetProperty("acceptance", out var acceptance) && acceptance.ValueKind == JsonValueKind.Object
             ? acceptance.GetProperty("state").GetString()
             : null;
 
     [Fact]
-    public async Task A_finding_is_accepted_where_it_stands()
+    public async Task An_attribute_accepts_the_finding_at_its_location()
     {
-        var acceptance = Finding(await ScanAsync(Full)).GetProperty("acceptance");
+        var acceptance = GetFinding(await ScanAsync(Full)).GetProperty("acceptance");
         Assert.Equal(
             ("accepted", "team-prices", "replaced in Q1", "2027-03-31", "src/Prices/Program.cs", 5),
             (
@@ -64,8 +67,11 @@ public sealed class StatedAcceptanceTests : IDisposable
     [InlineData("2027-01-15", "accepted")]
     [InlineData("2027-01-14", "grace")]
     [InlineData("2026-12-31", "expired")]
-    public async Task The_day_is_judged(string until, string state) =>
-        Assert.Equal(state, State(Finding(await ScanAsync(Full.Replace("2027-03-31", until, StringComparison.Ordinal)))));
+    public async Task The_expiry_date_is_evaluated(string until, string state) =>
+        Assert.Equal(
+            state,
+            GetAcceptanceState(GetFinding(await ScanAsync(Full.Replace("2027-03-31", until, StringComparison.Ordinal))))
+        );
 
     [Theory]
     [InlineData("[AcceptSpof(\"SPOF3006\", Until = \"2027-03-31\", Reason = \"replaced\")]", "'Owner' is missing")]
@@ -79,18 +85,20 @@ public sealed class StatedAcceptanceTests : IDisposable
         "[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"2029-03-31\", Reason = \"replaced\")]",
         "'until' is more than 365 days away"
     )]
-    public async Task An_acceptance_that_is_wrong_in_a_field_is_void_and_told(string attribute, string problem)
+    public async Task An_acceptance_with_an_invalid_field_has_no_effect_and_is_reported(string attribute, string problem)
     {
         var result = await ScanAsync(attribute);
-        Assert.Null(State(Finding(result)));
+        Assert.Null(GetAcceptanceState(GetFinding(result)));
         Assert.Contains("the acceptance is invalid: " + problem, result.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Acceptances_of_the_code_are_ignored_too_when_asked() =>
-        Assert.Null(State(Finding(await ScanAsync(Full, "--ignore-acceptances"))));
+    public async Task Ignoring_acceptances_also_ignores_those_in_code() =>
+        Assert.Null(GetAcceptanceState(GetFinding(await ScanAsync(Full, "--ignore-acceptances"))));
 
     [Fact]
-    public async Task One_for_another_rule_accepts_nothing() =>
-        Assert.Null(State(Finding(await ScanAsync(Full.Replace("SPOF3006", "SPOF1001", StringComparison.Ordinal)))));
+    public async Task An_acceptance_for_another_rule_has_no_effect() =>
+        Assert.Null(
+            GetAcceptanceState(GetFinding(await ScanAsync(Full.Replace("SPOF3006", "SPOF1001", StringComparison.Ordinal))))
+        );
 }

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Three services that call each other, as a team writes them, scanned without a restore.</summary>
+/// <summary>Scans three realistic services that call each other, without restoring packages.</summary>
 public sealed class CallChainTests
 {
     private const string Compose = """
@@ -21,8 +21,8 @@ public sealed class CallChainTests
             image: postgres:17
         """;
 
-    /// <summary>A client of one service that calls another, with what its registration says after the address.</summary>
-    private static string Program(string client, string key, string timeout, string chain, string more = "") =>
+    /// <summary>Creates a service with a client that calls another service, using the given timeout and handler chain.</summary>
+    private static string CreateProgram(string client, string key, string timeout, string chain, string more = "") =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             using Microsoft.Extensions.Http.Resilience;
@@ -50,16 +50,16 @@ public sealed class CallChainTests
             .AddResilienceHandler("retry", pipeline => pipeline.AddRetry(new HttpRetryStrategyOptions { MaxRetryAttempts = 3 }))
         """;
 
-    private static Shop Services(string storefront, string orders)
+    private static Shop CreateServices(string storefront, string orders)
     {
         var shop = new Shop()
-            .With("compose.yaml", Compose)
-            .With("src/Inventory/Program.cs", "WebApplication.CreateBuilder(args).Build().Run();")
-            .With("src/Storefront/Program.cs", storefront)
-            .With("src/Orders/Program.cs", orders);
+            .WithFile("compose.yaml", Compose)
+            .WithFile("src/Inventory/Program.cs", "WebApplication.CreateBuilder(args).Build().Run();")
+            .WithFile("src/Storefront/Program.cs", storefront)
+            .WithFile("src/Orders/Program.cs", orders);
         foreach (var project in new[] { "Storefront", "Orders", "Inventory" })
         {
-            shop.With(
+            shop.WithFile(
                     $"src/{project}/{project}.csproj",
                     """
                     <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -71,7 +71,7 @@ public sealed class CallChainTests
                     </Project>
                     """
                 )
-                .With(
+                .WithFile(
                     $"src/{project}/Dockerfile",
                     $"""
                     FROM mcr.microsoft.com/dotnet/aspnet:10.0
@@ -92,13 +92,13 @@ public sealed class CallChainTests
     }
 
     [Fact]
-    public async Task Retries_of_two_services_in_a_row_multiply()
+    public async Task Retries_of_two_chained_services_multiply()
     {
         var finding = Assert.Single(
             await ScanAsync(
-                Services(
-                    Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(60);", Retry3),
-                    Program("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(10);", Retry3)
+                CreateServices(
+                    CreateProgram("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(60);", Retry3),
+                    CreateProgram("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(10);", Retry3)
                 )
             )
         );
@@ -115,13 +115,13 @@ public sealed class CallChainTests
     }
 
     [Fact]
-    public async Task A_service_that_waits_longer_than_its_caller_is_found_through_the_connection_string()
+    public async Task A_timeout_longer_than_the_callers_is_found_through_the_connection_string()
     {
         var finding = Assert.Single(
             await ScanAsync(
-                Services(
-                    Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(5);", ""),
-                    Program(
+                CreateServices(
+                    CreateProgram("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(5);", ""),
+                    CreateProgram(
                         "InventoryClient",
                         "Services:Inventory",
                         "client.Timeout = TimeSpan.FromSeconds(3);",
@@ -148,12 +148,12 @@ public sealed class CallChainTests
     }
 
     [Fact]
-    public async Task Retries_at_the_outermost_alone_and_waiting_that_shrinks_inwards_are_right() =>
+    public async Task Retries_only_in_the_outermost_service_and_decreasing_timeouts_are_not_reported() =>
         Assert.Empty(
             await ScanAsync(
-                Services(
-                    Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(20);", Retry3),
-                    Program("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(3);", "")
+                CreateServices(
+                    CreateProgram("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(20);", Retry3),
+                    CreateProgram("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(3);", "")
                 )
             )
         );

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>FragileShop as a Helm chart, and as an app host.</summary>
+/// <summary>Scans FragileShop as a Helm chart and as an AppHost.</summary>
 public sealed class ChartTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -12,7 +12,7 @@ public sealed class ChartTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task It_gives_the_findings_of_the_plain_manifests()
+    public async Task The_chart_has_the_same_findings_as_the_plain_manifests()
     {
         Copy("FragileShop", "");
         Directory.Delete(Path.Join(_folder.Root, "deploy", "k8s"), recursive: true);
@@ -22,10 +22,10 @@ public sealed class ChartTests : IDisposable
             TestContext.Current.CancellationToken
         );
 
-        var ofChart = await Scanned.FolderAsync(_folder.Root);
+        var ofChart = await Scanned.ScanFolderAsync(_folder.Root);
 
         Assert.Empty(ofChart.System.Gaps);
-        Assert.Equal(Verdicts(await Scanned.SampleAsync("FragileShop")), Verdicts(ofChart));
+        Assert.Equal(Verdicts(await Scanned.ScanSampleAsync("FragileShop")), Verdicts(ofChart));
 
         static IEnumerable<string> Verdicts(Assessment assessment) =>
             assessment
@@ -37,7 +37,7 @@ public sealed class ChartTests : IDisposable
     }
 
     [Fact]
-    public async Task The_app_host_has_the_single_points_of_the_plain_manifests()
+    public async Task The_AppHost_has_the_same_single_points_of_failure_as_the_plain_manifests()
     {
         Copy("FragileShop", "FragileShop");
         Copy("FragileShopAppHost", "AppHost");
@@ -49,8 +49,8 @@ public sealed class ChartTests : IDisposable
         };
 
         Assert.Equal(
-            Points(await Scanned.SampleAsync("FragileShop")),
-            Points(await Tool.Scanning.Scan.RunAsync(request, null, TestContext.Current.CancellationToken))
+            Points(await Scanned.ScanSampleAsync("FragileShop")),
+            Points(await Tool.Scanning.ScanPipeline.RunAsync(request, null, TestContext.Current.CancellationToken))
         );
 
         static IEnumerable<string> Points(Assessment assessment) =>
@@ -61,9 +61,11 @@ public sealed class ChartTests : IDisposable
     }
 
     [Fact]
-    public async Task Evidence_names_the_line_of_the_template_and_that_of_the_value()
+    public async Task Evidence_includes_the_template_line_and_the_value_line()
     {
-        var edge = (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "edge" });
+        var edge = (await Scanned.ScanFolderAsync(_folder.Root)).Findings.Single(f =>
+            f is { RuleId: "SPOF7001", NodeName: "edge" }
+        );
 
         Assert.Equal(
             [("chart/templates/edge.yaml", "replicas: {{ .Values.edge.replicas }}"), ("chart/values.yaml", "replicas: 1")],
@@ -73,7 +75,7 @@ public sealed class ChartTests : IDisposable
     }
 
     [Fact]
-    public async Task The_first_screen_says_how_a_variant_differs() =>
+    public async Task The_summary_shows_how_a_variant_differs() =>
         Assert.Matches(
             @"Also found: k8s@staging .*\ncatalogue-db has a replica count of 1 in staging and 3 in the analyzed target; 1 more workload\s+differs",
             await ScanAsync()
@@ -92,9 +94,9 @@ public sealed class ChartTests : IDisposable
     [InlineData("--set-literal note=a,catalogueDb.replicas=1", "", false)]
     [InlineData("", "{ chart: chart, values: [values-staging.yaml] }", true)]
     [InlineData("", "{ chart: chart, set: [catalogueDb.replicas=1] }", true)]
-    public async Task The_user_says_which_values_count(string options, string release, bool isSingle)
+    public async Task The_user_can_select_the_chart_values(string options, string release, bool isSingle)
     {
-        _folder.With("spof.yml", $"inputs: {{ manifests: {{ helm: [{release}] }} }}");
+        _folder.WithFile("spof.yml", $"inputs: {{ manifests: {{ helm: [{release}] }} }}");
         string[] arguments =
         [
             .. options
@@ -106,28 +108,31 @@ public sealed class ChartTests : IDisposable
     }
 
     [Fact]
-    public async Task A_file_gives_a_value() =>
+    public async Task The_set_file_option_reads_a_value_from_a_file() =>
         Assert.True(
-            await IsCatalogueDbSingleAsync("--set-file", "catalogueDb.replicas=" + _folder.With("count.txt", "1")["count.txt"])
+            await IsCatalogueDbSingleAsync(
+                "--set-file",
+                "catalogueDb.replicas=" + _folder.WithFile("count.txt", "1")["count.txt"]
+            )
         );
 
     [Fact]
-    public async Task An_environment_that_nothing_is_named_after_is_refused()
+    public async Task An_unknown_environment_is_rejected()
     {
-        var (code, _, error) = await Commands.Shop.RunAsync("scan", _folder.Root, "--environment", "stagin");
+        var (code, _, error) = await Commands.ShopFixture.RunAsync("scan", _folder.Root, "--environment", "stagin");
 
         Assert.Equal(2, code);
         Assert.Contains("'stagin' does not appear in the scanned files. Found: staging", error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task The_first_screen_and_doctor_name_a_dependency_that_is_not_fetched()
+    public async Task The_summary_and_doctor_name_a_chart_dependency_that_is_not_downloaded()
     {
-        _folder.With("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]\nappVersion: v1");
+        _folder.WithFile("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]\nappVersion: v1");
         Assert.Contains("chart/Chart.yaml:2: Helm: the dependency 'search'", await ScanAsync(), StringComparison.Ordinal);
         Assert.Contains(
             "the dependency 'search'",
-            (await Commands.Shop.RunAsync("doctor", "--path", _folder.Root)).Out,
+            (await Commands.ShopFixture.RunAsync("doctor", "--path", _folder.Root)).Out,
             StringComparison.Ordinal
         );
     }
@@ -136,11 +141,11 @@ public sealed class ChartTests : IDisposable
     [InlineData("helm: [{ chart: chrat }]", "'chrat' contains no Chart.yaml")]
     [InlineData("helm: [{ chart: chart, values: [env/prod.yaml] }]", "'chart/env/prod.yaml'")]
     [InlineData("kustomize: [overlays/prod]", "'overlays/prod' contains no kustomization")]
-    public async Task A_stated_path_that_leads_nowhere_does_not_pass(string stated, string reason)
+    public async Task A_configured_path_that_does_not_exist_does_not_pass_the_scan(string stated, string reason)
     {
-        var (code, output, _) = await Commands.Shop.RunAsync(
+        var (code, output, _) = await Commands.ShopFixture.RunAsync(
             "scan",
-            _folder.With("spof.yml", $"inputs: {{ manifests: {{ {stated} }} }}").Root,
+            _folder.WithFile("spof.yml", $"inputs: {{ manifests: {{ {stated} }} }}").Root,
             "--set",
             "edge.replicas=2"
         );
@@ -150,13 +155,13 @@ public sealed class ChartTests : IDisposable
     }
 
     [Fact]
-    public async Task An_overlay_that_is_scanned_without_its_base_says_so_and_nothing_else()
+    public async Task An_overlay_scanned_without_its_base_reports_only_the_missing_base()
     {
-        _folder.With("eu/kustomization.yaml", "resources: [../base]\nreplicas: [{ name: api, count: 2 }]");
+        _folder.WithFile("eu/kustomization.yaml", "resources: [../base]\nreplicas: [{ name: api, count: 2 }]");
 
         Assert.Contains(
             "is outside the scanned folder",
-            Assert.Single((await Scanned.FolderAsync(Path.Join(_folder.Root, "eu"))).System.Gaps).Reason,
+            Assert.Single((await Scanned.ScanFolderAsync(Path.Join(_folder.Root, "eu"))).System.Gaps).Reason,
             StringComparison.Ordinal
         );
     }
@@ -164,13 +169,13 @@ public sealed class ChartTests : IDisposable
     [Theory]
     [InlineData("", 0)]
     [InlineData("{{ .Values.none.deep }}", 4)]
-    public async Task A_chart_of_which_a_template_fails_does_not_pass(string template, int code) =>
+    public async Task A_chart_with_a_failing_template_does_not_pass_the_scan(string template, int code) =>
         Assert.Equal(
             code,
             (
-                await Commands.Shop.RunAsync(
+                await Commands.ShopFixture.RunAsync(
                     "scan",
-                    _folder.With("chart/templates/more.yaml", template).Root,
+                    _folder.WithFile("chart/templates/more.yaml", template).Root,
                     "--set",
                     "edge.replicas=2"
                 )
@@ -181,7 +186,7 @@ public sealed class ChartTests : IDisposable
     [InlineData("text")]
     [InlineData("json")]
     [InlineData("sarif")]
-    public async Task No_password_of_the_values_or_of_the_command_line_is_shown(string format)
+    public async Task Passwords_from_values_or_the_command_line_are_not_shown(string format)
     {
         var text = await ScanAsync(
             "--format",
@@ -204,26 +209,26 @@ public sealed class ChartTests : IDisposable
         return Model
             .Json.SpofJson.Read(new MemoryStream(System.Text.Encoding.UTF8.GetBytes(json)))
             .Findings.Any(f =>
-                f is { RuleId: "SPOF7001", NodeName: "catalogue-db", TargetRole: TargetRole.Judged, StopsAlone: true }
+                f is { RuleId: "SPOF7001", NodeName: "catalogue-db", TargetRole: TargetRole.Judged, IsCertainSingleFailure: true }
             );
     }
 
     private async Task<string> ScanAsync(params string[] options)
     {
-        var (code, output, _) = await Commands.Shop.RunAsync(["scan", _folder.Root, .. options]);
+        var (code, output, _) = await Commands.ShopFixture.RunAsync(["scan", _folder.Root, .. options]);
         Assert.Equal(1, code);
         return output;
     }
 
     private void Copy(string sample, string into)
     {
-        var source = Repository.Sample(sample);
+        var source = Repository.GetSamplePath(sample);
         var paths = Directory
             .EnumerateFiles(source, "*", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(source, file));
         foreach (var path in paths.Where(p => !p.Split(Path.DirectorySeparatorChar).Any(part => part is "bin" or "obj")))
         {
-            _folder.With(Path.Join(into, path), File.ReadAllText(Path.Join(source, path)));
+            _folder.WithFile(Path.Join(into, path), File.ReadAllText(Path.Join(source, path)));
         }
     }
 }

@@ -2,15 +2,15 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>From how code uses a client to what is said about the third party behind it.</summary>
+/// <summary>Verifies how the use of a client in code affects the finding about the third party that it calls.</summary>
 public sealed class ClientUseTests
 {
-    private static async Task<(Assessment Assessment, FindingLevel? Level, Finding? Finding)> Scan(
+    private static async Task<(Assessment Assessment, FindingLevel? Level, Finding? Finding)> ScanAsync(
         string program,
         string more = ""
     )
     {
-        using var shop = new Shop().With("src/Checkout/Program.cs", program).With("src/Checkout/More.cs", more);
+        using var shop = new Shop().WithFile("src/Checkout/Program.cs", program).WithFile("src/Checkout/More.cs", more);
         var assessment = await shop.ScanAsync();
         var finding = assessment.Findings.SingleOrDefault(f => f is { RuleId: "SPOF7001", NodeId: "host:api.stripe.com" });
         return (assessment, finding?.Level, finding);
@@ -25,9 +25,9 @@ public sealed class ClientUseTests
         """;
 
     [Fact]
-    public async Task A_registration_that_nothing_uses_is_no_error()
+    public async Task An_unused_registration_is_not_an_error()
     {
-        var used = await Scan(
+        var used = await ScanAsync(
             Registered.Replace(
                 "ENDPOINT",
                 "app.MapGet(\"/\", (IHttpClientFactory f) => f.CreateClient(\"stripe\").GetStringAsync(\"v1\"));",
@@ -36,23 +36,23 @@ public sealed class ClientUseTests
         );
         Assert.Equal(FindingLevel.Error, used.Level);
 
-        var unused = await Scan(Registered.Replace("ENDPOINT", "", StringComparison.Ordinal));
+        var unused = await ScanAsync(Registered.Replace("ENDPOINT", "", StringComparison.Ordinal));
         Assert.NotEqual(FindingLevel.Error, unused.Level);
         var sets = unused
             .Assessment.Targets.SelectMany(t => t.EntryPoints)
             .SelectMany(e => e.CutSets)
             .Where(s => s.Events.Any(e => e.NodeId == "host:api.stripe.com"))
             .ToArray();
-        Assert.All(sets, s => Assert.Equal(Verdict.Possible, s.Verdict));
+        Assert.All(sets, s => Assert.Equal(OutageCertainty.Possible, s.Verdict));
         Assert.Contains(sets, s =>
             s.Unknowns.Any(u => u.Reason == "'stripe' is registered, but the analyzed code never uses it")
         );
     }
 
     [Fact]
-    public async Task What_only_a_hosted_service_calls_does_not_stop_the_requests()
+    public async Task A_dependency_of_only_a_hosted_service_does_not_fail_requests()
     {
-        var (assessment, level, _) = await Scan(
+        var (assessment, level, _) = await ScanAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHostedService<Rates>();
@@ -70,15 +70,15 @@ public sealed class ClientUseTests
         );
         Assert.NotEqual(FindingLevel.Error, level);
         Assert.Equal(
-            Phase.Background,
+            UsagePhases.Background,
             Assert.Single(assessment.System.Targets[0].Dependencies, d => d.Targets.Contains("host:api.stripe.com")).Phase
         );
     }
 
     [Fact]
-    public async Task The_chain_of_a_shared_client_starts_where_the_host_is_named()
+    public async Task The_evidence_chain_of_a_shared_client_starts_where_the_host_is_specified()
     {
-        var (_, _, finding) = await Scan(
+        var (_, _, finding) = await ScanAsync(
             """
             var app = WebApplication.Create(args);
             app.MapGet("/", () => Rates.Get());
@@ -96,9 +96,9 @@ public sealed class ClientUseTests
     }
 
     [Fact]
-    public async Task A_finding_that_the_code_accepts_is_not_shown_and_said_to_be_accepted()
+    public async Task A_finding_accepted_in_code_is_hidden_and_reported_as_accepted()
     {
-        var (assessment, _, _) = await Scan(
+        var (assessment, _, _) = await ScanAsync(
             """
             var app = WebApplication.Create(args);
             app.MapGet("/", () => Rates.Get());

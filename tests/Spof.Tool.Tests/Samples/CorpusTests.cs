@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Real manifests by other people; each result below was read against the files.</summary>
+/// <summary>Scans real-world manifests. Each expected result was checked against the files.</summary>
 public sealed class CorpusTests
 {
     public static TheoryData<string> Trees =>
@@ -12,9 +12,9 @@ public sealed class CorpusTests
 
     [Theory]
     [MemberData(nameof(Trees))]
-    public async Task Every_tree_is_scanned_to_the_end(string tree)
+    public async Task Every_corpus_repository_is_scanned_to_completion(string tree)
     {
-        var assessment = await Scanned.CorpusAsync(tree);
+        var assessment = await Scanned.ScanCorpusAsync(tree);
         Assert.True(assessment.System.Inputs.Length + assessment.System.Gaps.Length > 0);
         Assert.All(assessment.System.Gaps, g =>
             Assert.True(
@@ -29,13 +29,15 @@ public sealed class CorpusTests
     }
 
     [Fact]
-    public async Task In_patroni_etcd_is_a_quorum_and_HAProxy_the_only_single_point_on_its_one_host()
+    public async Task In_Patroni_etcd_is_a_quorum_and_HAProxy_is_the_only_single_point_of_failure_on_the_host()
     {
-        var assessment = await Scanned.CorpusAsync("patroni");
-        var findings = assessment.Findings.Where(f => f.TargetId == "compose:patroni" && f.Verdict == Verdict.Certain).ToArray();
+        var assessment = await Scanned.ScanCorpusAsync("patroni");
+        var findings = assessment
+            .Findings.Where(f => f.TargetId == "compose:patroni" && f.Verdict == OutageCertainty.Certain)
+            .ToArray();
         Assert.Equal(
             ["compose:patroni/haproxy"],
-            findings.Where(f => f.RuleId == "SPOF7001" && !f.Modes.SequenceEqual([Mode.Start])).Select(f => f.NodeId)
+            findings.Where(f => f.RuleId == "SPOF7001" && !f.Modes.SequenceEqual([OperationMode.Start])).Select(f => f.NodeId)
         );
         Assert.Equal(["domain:host/patroni"], findings.Where(f => f.RuleId == "SPOF7003").Select(f => f.NodeId));
     }

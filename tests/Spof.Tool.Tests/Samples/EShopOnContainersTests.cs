@@ -2,21 +2,24 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Compose variants, Envoy gateways, an ingress controller beside charts whose helpers are missing; read against the files.</summary>
+/// <summary>
+/// Scans Compose variants, Envoy gateways, and an ingress controller next to charts with missing helpers. The expected results
+/// were checked against the files.
+/// </summary>
 public sealed class EShopOnContainersTests
 {
     private const string Id = "compose:src/";
 
-    private static async Task<DeploymentTarget> ComposeAsync() =>
-        (await Scanned.CorpusAsync("eshoponcontainers")).System.Targets.Single(t => t.Id == "compose:src");
+    private static async Task<DeploymentTarget> GetComposeTargetAsync() =>
+        (await Scanned.ScanCorpusAsync("eshoponcontainers")).System.Targets.Single(t => t.Id == "compose:src");
 
-    private static async Task<Finding[]> ComposeFindingsAsync() =>
-        [.. (await Scanned.CorpusAsync("eshoponcontainers")).Findings.Where(f => f.TargetId == "compose:src")];
+    private static async Task<Finding[]> GetComposeFindingsAsync() =>
+        [.. (await Scanned.ScanCorpusAsync("eshoponcontainers")).Findings.Where(f => f.TargetId == "compose:src")];
 
     [Fact]
-    public async Task The_cluster_runs_no_service_and_what_it_lacks_is_said()
+    public async Task The_cluster_runs_no_service_and_its_gaps_are_reported()
     {
-        var assessment = await Scanned.CorpusAsync("eshoponcontainers");
+        var assessment = await Scanned.ScanCorpusAsync("eshoponcontainers");
 
         Assert.Equal("compose:src", Assert.Single(assessment.System.Targets, t => t.Role == TargetRole.Judged).Id);
         var cluster = assessment.System.Targets.Single(t => t.Id == "k8s");
@@ -39,9 +42,9 @@ public sealed class EShopOnContainersTests
     }
 
     [Fact]
-    public async Task Overrides_that_name_services_of_no_base_are_not_applied_and_told()
+    public async Task Overrides_for_services_without_a_base_are_skipped_and_reported()
     {
-        var gaps = (await Scanned.CorpusAsync("eshoponcontainers")).System.Gaps;
+        var gaps = (await Scanned.ScanCorpusAsync("eshoponcontainers")).System.Gaps;
 
         Assert.Equal(
             ["src/docker-compose-windows.prod.yml", "src/docker-compose.override.windows.yml", "src/docker-compose.prod.yml"],
@@ -52,26 +55,29 @@ public sealed class EShopOnContainersTests
     }
 
     [Fact]
-    public async Task Aggregators_need_what_they_call_and_not_what_they_ask_for_its_health()
+    public async Task Aggregators_depend_on_services_they_call_and_not_on_those_they_health_check()
     {
-        var target = await ComposeAsync();
+        var target = await GetComposeTargetAsync();
 
-        string[] Needs(string from, Strength strength) =>
+        string[] Needs(string from, DependencyStrength strength) =>
             [
                 .. target
-                    .Dependencies.Where(d => d.From == Id + from && d.Phase != Phase.Startup && d.Strength == strength)
+                    .Dependencies.Where(d => d.From == Id + from && d.Phase != UsagePhases.Startup && d.Strength == strength)
                     .SelectMany(d => d.Targets)
                     .Select(t => t[Id.Length..])
                     .Distinct()
                     .Order(StringComparer.Ordinal),
             ];
 
-        // Its C# is not here, so that nothing shows whether it goes on without them.
-        Assert.Equal(["basket-api", "catalog-api", "identity-api", "ordering-api"], Needs("webshoppingagg", Strength.Unknown));
-        Assert.Contains("payment-api", Needs("webshoppingagg", Strength.Soft));
-        Assert.Empty(Needs("webstatus", Strength.Hard));
-        Assert.Equal(11, Needs("webstatus", Strength.Soft).Length);
-        Assert.Equal(["basketdata", "identity-api", "rabbitmq"], Needs("basket-api", Strength.Hard));
+        // The C# source is not available, so it is unknown whether the aggregator stays up without them.
+        Assert.Equal(
+            ["basket-api", "catalog-api", "identity-api", "ordering-api"],
+            Needs("webshoppingagg", DependencyStrength.Unknown)
+        );
+        Assert.Contains("payment-api", Needs("webshoppingagg", DependencyStrength.Soft));
+        Assert.Empty(Needs("webstatus", DependencyStrength.Hard));
+        Assert.Equal(11, Needs("webstatus", DependencyStrength.Soft).Length);
+        Assert.Equal(["basketdata", "identity-api", "rabbitmq"], Needs("basket-api", DependencyStrength.Hard));
     }
 
     [Theory]
@@ -79,7 +85,7 @@ public sealed class EShopOnContainersTests
     [InlineData("webshoppingapigw", "webshoppingagg")]
     public async Task Each_route_of_an_Envoy_gateway_leads_to_its_cluster_once(string gateway, string aggregator)
     {
-        var target = await ComposeAsync();
+        var target = await GetComposeTargetAsync();
 
         Assert.Equal(
             [
@@ -102,17 +108,17 @@ public sealed class EShopOnContainersTests
     }
 
     [Fact]
-    public async Task The_loss_of_payments_stops_payments_only()
+    public async Task A_payment_service_failure_affects_only_payments()
     {
-        var payment = Assert.Single(await ComposeFindingsAsync(), f => f.NodeName == "payment-api");
+        var payment = Assert.Single(await GetComposeFindingsAsync(), f => f.NodeName == "payment-api");
 
         Assert.Equal([Id + "payment-api#:5108"], payment.Stops);
     }
 
     [Fact]
-    public async Task The_shared_database_and_the_broker_stop_most_and_the_document_store_nothing_for_certain()
+    public async Task The_shared_database_and_broker_have_the_widest_impact_and_the_document_store_has_no_certain_impact()
     {
-        var findings = await ComposeFindingsAsync();
+        var findings = await GetComposeFindingsAsync();
 
         var database = Assert.Single(findings, f => f.NodeName == "sqldata");
         Assert.Equal(
@@ -126,15 +132,15 @@ public sealed class EShopOnContainersTests
             database.Survives.Order(StringComparer.Ordinal)
         );
 
-        // Both call an identity service whose address only the shell knows.
+        // Both call an identity service whose address comes from a shell variable.
         Assert.All([Id + "webmvc#:5100", Id + "webspa#:5104"], id => Assert.Contains(id, database.NotKnown));
-        Assert.Equal(Verdict.Possible, Assert.Single(findings, f => f.NodeName == "nosqldata").Verdict);
+        Assert.Equal(OutageCertainty.Possible, Assert.Single(findings, f => f.NodeName == "nosqldata").Verdict);
     }
 
     [Fact]
-    public async Task Addresses_that_only_the_shell_knows_are_listed()
+    public async Task Addresses_from_shell_variables_are_listed()
     {
-        var target = await ComposeAsync();
+        var target = await GetComposeTargetAsync();
 
         Assert.Equal(
             [
@@ -151,6 +157,6 @@ public sealed class EShopOnContainersTests
     }
 
     [Fact]
-    public async Task The_log_server_is_on_the_lowest_tier_and_a_note() =>
-        Assert.Equal(FindingLevel.Note, Assert.Single(await ComposeFindingsAsync(), f => f.NodeName == "seq").Level);
+    public async Task The_log_server_is_in_the_lowest_tier_and_reported_as_a_note() =>
+        Assert.Equal(FindingLevel.Note, Assert.Single(await GetComposeFindingsAsync(), f => f.NodeName == "seq").Level);
 }

@@ -4,7 +4,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>What a sample's <c>expected.json</c> says of each finding of the judged target.</summary>
+/// <summary>Represents a finding of the analyzed target in a sample's <c>expected.json</c>.</summary>
 internal sealed record ExpectedFinding(
     string Rule,
     string Level,
@@ -27,23 +27,23 @@ internal sealed record ExpectedFinding(
     {
         var findings = assessment
             .Findings.Where(f => f.TargetRole == TargetRole.Judged)
-            .Select(Of)
+            .Select(FromFinding)
             .OrderBy(f => f.Rule, StringComparer.Ordinal)
             .ThenBy(f => f.Node, StringComparer.Ordinal)
             .ThenBy(f => f.Class, StringComparer.Ordinal);
         return JsonSerializer.Serialize(findings, Options) + "\n";
     }
 
-    private static ExpectedFinding Of(Finding finding) =>
+    private static ExpectedFinding FromFinding(Finding finding) =>
         new(
             finding.RuleId,
-            Lower(finding.Level.ToString()),
+            ToLowerCase(finding.Level.ToString()),
             finding.NodeId,
-            finding.Class is { } c ? Lower(c.ToString()) : null,
-            string.Join(' ', finding.Modes.Select(m => Lower(m.ToString()))),
+            finding.Class is { } c ? ToLowerCase(c.ToString()) : null,
+            string.Join(' ', finding.Modes.Select(m => ToLowerCase(m.ToString()))),
             [.. finding.Stops],
-            [.. finding.Chain.Select(e => $"{Lower(e.Layer.ToString())} {e.At}: {e.Text}")]
+            [.. finding.Chain.Select(e => $"{ToLowerCase(e.Layer.ToString())} {e.At}: {e.Text}")]
         );
 
-    private static string Lower(string word) => char.ToLowerInvariant(word[0]) + word[1..];
+    private static string ToLowerCase(string word) => char.ToLowerInvariant(word[0]) + word[1..];
 }

@@ -2,13 +2,16 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>The examples of the Kubernetes project: stores and two guestbooks, several files for one object, older kinds beside newer.</summary>
+/// <summary>
+/// Scans the Kubernetes project's examples: data stores, two guestbooks, objects defined in several files, and both old and new
+/// kinds.
+/// </summary>
 public sealed class KubernetesExamplesTests
 {
     [Fact]
-    public async Task Each_workload_is_one_component_whatever_kind_and_file_repeats_it()
+    public async Task A_workload_repeated_in_several_kinds_or_files_is_one_component()
     {
-        var target = await ClusterAsync();
+        var target = await GetClusterTargetAsync();
         Assert.Equal(
             [
                 "Deployment/frontend",
@@ -31,17 +34,17 @@ public sealed class KubernetesExamplesTests
     }
 
     [Fact]
-    public async Task A_guestbook_without_the_named_port_does_not_stand_in_for_the_other()
+    public async Task A_guestbook_without_the_named_port_is_not_a_fallback_for_the_other()
     {
-        var target = await ClusterAsync();
+        var target = await GetClusterTargetAsync();
         Assert.Contains("k8s:default/Service/guestbook", target.Components.Single(c => c.Name == "guestbook").Aliases);
         Assert.Equal(["k8s:default/Service/elasticsearch"], target.Dependencies.Select(d => d.From));
     }
 
     [Fact]
-    public async Task Stores_are_no_entry_points_and_nothing_is_certain_where_every_door_has_three_instances()
+    public async Task Stores_are_not_entry_points_and_no_finding_is_certain_when_every_entry_point_has_three_instances()
     {
-        var assessment = await Scanned.CorpusAsync("kubernetes-examples");
+        var assessment = await Scanned.ScanCorpusAsync("kubernetes-examples");
         Assert.Equal(
             ["k8s:default/Service/frontend", "k8s:default/Service/guestbook"],
             Assert.Single(assessment.System.Targets).EntryPoints.Select(e => e.Id)
@@ -55,6 +58,6 @@ public sealed class KubernetesExamplesTests
         Assert.Empty(assessment.System.Gaps);
     }
 
-    private static async Task<DeploymentTarget> ClusterAsync() =>
-        Assert.Single((await Scanned.CorpusAsync("kubernetes-examples")).System.Targets);
+    private static async Task<DeploymentTarget> GetClusterTargetAsync() =>
+        Assert.Single((await Scanned.ScanCorpusAsync("kubernetes-examples")).System.Targets);
 }

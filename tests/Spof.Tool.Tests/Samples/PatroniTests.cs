@@ -2,15 +2,17 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Replicated PostgreSQL behind one HAProxy, with three etcd members, as Compose projects and as Kubernetes StatefulSets.</summary>
+/// <summary>
+/// Scans replicated PostgreSQL behind one HAProxy with three etcd members, as Compose projects and as Kubernetes StatefulSets.
+/// </summary>
 public sealed class PatroniTests
 {
     private static readonly string[] EtcdPairs = ["etcd1+etcd2", "etcd1+etcd3", "etcd2+etcd3"];
 
     [Fact]
-    public async Task One_image_runs_three_technologies_that_its_commands_tell_apart()
+    public async Task Three_technologies_in_one_image_are_distinguished_by_command()
     {
-        var target = await TargetAsync("compose:patroni");
+        var target = await GetTargetAsync("compose:patroni");
 
         Assert.Equal(
             ["HAProxy", "PostgreSQL (Patroni)", "PostgreSQL (Patroni)", "PostgreSQL (Patroni)", "etcd", "etcd", "etcd"],
@@ -23,20 +25,20 @@ public sealed class PatroniTests
     }
 
     [Fact]
-    public async Task The_proxy_leads_to_the_cluster_that_needs_etcd_for_writes_only()
+    public async Task The_proxy_routes_to_the_cluster_which_requires_etcd_only_for_writes()
     {
-        var target = await TargetAsync("compose:patroni");
+        var target = await GetTargetAsync("compose:patroni");
 
         Assert.Equal(
             [
-                ("cluster/demo", "cluster/tutorial", 1, Access.Write),
-                ("cluster/demo", "patroni1 patroni2 patroni3", 1, Access.Both),
-                ("cluster/tutorial", "etcd1 etcd2 etcd3", 2, Access.Both),
-                ("haproxy", "cluster/tutorial", 1, Access.Both),
-                ("haproxy#:5000", "cluster/demo", 1, Access.Both),
-                ("haproxy#:5000", "haproxy", 1, Access.Both),
-                ("haproxy#:5001", "cluster/demo", 1, Access.Both),
-                ("haproxy#:5001", "haproxy", 1, Access.Both),
+                ("cluster/demo", "cluster/tutorial", 1, AccessModes.Write),
+                ("cluster/demo", "patroni1 patroni2 patroni3", 1, AccessModes.Both),
+                ("cluster/tutorial", "etcd1 etcd2 etcd3", 2, AccessModes.Both),
+                ("haproxy", "cluster/tutorial", 1, AccessModes.Both),
+                ("haproxy#:5000", "cluster/demo", 1, AccessModes.Both),
+                ("haproxy#:5000", "haproxy", 1, AccessModes.Both),
+                ("haproxy#:5001", "cluster/demo", 1, AccessModes.Both),
+                ("haproxy#:5001", "haproxy", 1, AccessModes.Both),
             ],
             target.Dependencies.Select(d => (Short(d.From), string.Join(' ', d.Targets.Select(Short)), d.Needed, d.Access))
         );
@@ -49,12 +51,15 @@ public sealed class PatroniTests
     [Theory]
     [InlineData("compose:patroni", "docker-compose.yml:49")]
     [InlineData("compose:patroni@citus", "docker-compose-citus.yml:51")]
-    public async Task The_proxy_stops_both_ports_the_host_all_and_etcd_only_in_pairs(string id, string port)
+    public async Task A_proxy_failure_stops_both_ports_a_host_failure_stops_everything_and_etcd_needs_a_double_failure(
+        string id,
+        string port
+    )
     {
-        var findings = await FindingsAsync(id);
+        var findings = await GetFindingsAsync(id);
 
         var proxy = Assert.Single(findings, f => f.RuleId == "SPOF7001");
-        Assert.Equal((id + "/haproxy", FindingLevel.Error, Verdict.Certain), (proxy.NodeId, proxy.Level, proxy.Verdict));
+        Assert.Equal((id + "/haproxy", FindingLevel.Error, OutageCertainty.Certain), (proxy.NodeId, proxy.Level, proxy.Verdict));
         Assert.Equal(port, proxy.Chain[0].At.ToString());
         Assert.Equal("domain:host/" + id["compose:".Length..], Assert.Single(findings, f => f.RuleId == "SPOF7003").NodeId);
         Assert.Equal(
@@ -65,9 +70,9 @@ public sealed class PatroniTests
     }
 
     [Fact]
-    public async Task What_the_proxy_of_Citus_leads_to_is_listed_as_not_known()
+    public async Task The_backends_of_the_Citus_proxy_are_listed_as_unknown()
     {
-        var target = await TargetAsync("compose:patroni@citus");
+        var target = await GetTargetAsync("compose:patroni@citus");
 
         var door = Assert.Single(target.EntryPoints);
         Assert.Equal(("compose:patroni@citus/haproxy#:5000", 2), (door.Id, door.Evidence.Length));
@@ -80,28 +85,28 @@ public sealed class PatroniTests
     }
 
     [Fact]
-    public async Task The_StatefulSets_fail_over_by_themselves_and_nothing_keeps_them_on_several_hosts()
+    public async Task The_StatefulSets_have_automatic_failover_but_are_not_spread_across_hosts()
     {
-        var target = await TargetAsync("k8s");
+        var target = await GetTargetAsync("k8s");
         var patroni = Assert.Single(target.Components, c => c.Id == "k8s:default/StatefulSet/patronidemo");
 
-        Assert.Equal((Count.Exactly(3), FailoverKind.Automatic), (patroni.Instances, patroni.Failover.Kind));
+        Assert.Equal((Count.FromExact(3), FailoverKind.Automatic), (patroni.Instances, patroni.Failover.Kind));
         Assert.Equal(["k8s:default/Service/patronidemo", "k8s:default/Service/patronidemo-repl"], patroni.Aliases);
         Assert.Equal(["citusdemo-workers", "citusdemo-0", "patronidemo"], target.EntryPoints.Select(e => e.Name));
         Assert.Equal(
             [
-                ("SPOF7003", "k8s:default/Service/citusdemo-workers", Verdict.Possible, FindingLevel.Note),
-                ("SPOF7003", "k8s:default/StatefulSet/citusdemo-0", Verdict.Possible, FindingLevel.Note),
-                ("SPOF7003", "k8s:default/StatefulSet/patronidemo", Verdict.Possible, FindingLevel.Note),
+                ("SPOF7003", "k8s:default/Service/citusdemo-workers", OutageCertainty.Possible, FindingLevel.Note),
+                ("SPOF7003", "k8s:default/StatefulSet/citusdemo-0", OutageCertainty.Possible, FindingLevel.Note),
+                ("SPOF7003", "k8s:default/StatefulSet/patronidemo", OutageCertainty.Possible, FindingLevel.Note),
             ],
-            (await FindingsAsync("k8s")).Select(f => (f.RuleId, f.NodeId, f.Verdict, f.Level))
+            (await GetFindingsAsync("k8s")).Select(f => (f.RuleId, f.NodeId, f.Verdict, f.Level))
         );
     }
 
     [Fact]
-    public async Task What_is_not_read_is_listed_once()
+    public async Task Each_gap_is_listed_once()
     {
-        var assessment = await Scanned.CorpusAsync("patroni");
+        var assessment = await Scanned.ScanCorpusAsync("patroni");
 
         Assert.Equal(
             [
@@ -116,9 +121,9 @@ public sealed class PatroniTests
         );
     }
 
-    private static async Task<DeploymentTarget> TargetAsync(string id) =>
-        Assert.Single((await Scanned.CorpusAsync("patroni")).System.Targets, t => t.Id == id);
+    private static async Task<DeploymentTarget> GetTargetAsync(string id) =>
+        Assert.Single((await Scanned.ScanCorpusAsync("patroni")).System.Targets, t => t.Id == id);
 
-    private static async Task<Finding[]> FindingsAsync(string id) =>
-        [.. (await Scanned.CorpusAsync("patroni")).Findings.Where(f => f.TargetId == id)];
+    private static async Task<Finding[]> GetFindingsAsync(string id) =>
+        [.. (await Scanned.ScanCorpusAsync("patroni")).Findings.Where(f => f.TargetId == id)];
 }

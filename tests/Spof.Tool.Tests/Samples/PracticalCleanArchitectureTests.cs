@@ -2,13 +2,13 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Three systems side by side, each with manifests of the same names.</summary>
+/// <summary>Scans three systems in one repository whose manifests use the same names.</summary>
 public sealed class PracticalCleanArchitectureTests
 {
     [Fact]
-    public async Task The_three_systems_are_assessed_apart()
+    public async Task The_three_systems_are_assessed_separately()
     {
-        var targets = (await Scanned.CorpusAsync("practical-clean-architecture"))
+        var targets = (await Scanned.ScanCorpusAsync("practical-clean-architecture"))
             .System.Targets.Where(t => t is { Role: TargetRole.Judged, Kind: TargetKind.Kubernetes })
             .ToArray();
 
@@ -18,9 +18,9 @@ public sealed class PracticalCleanArchitectureTests
     }
 
     [Fact]
-    public async Task A_service_that_only_another_system_has_is_not_taken_for_an_answer()
+    public async Task An_address_does_not_resolve_to_a_service_of_another_system()
     {
-        var modular = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Single(t =>
+        var modular = (await Scanned.ScanCorpusAsync("practical-clean-architecture")).System.Targets.Single(t =>
             t.Id == "k8s:src/ModularMonolith"
         );
 

@@ -5,10 +5,10 @@ using Spof.Model.Json;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>What a scan writes follows the published schema.</summary>
+/// <summary>Verifies that scan results conform to the published schema.</summary>
 public sealed class ResultSchemaTests
 {
-    private static async Task FollowsTheSchema(Assessment assessment)
+    private static async Task AssertMatchesSchemaAsync(Assessment assessment)
     {
         using var stream = new MemoryStream();
         SpofJson.Write(stream, assessment);
@@ -23,12 +23,12 @@ public sealed class ResultSchemaTests
     [InlineData("FragileShop")]
     [InlineData("ResilientShop")]
     public async Task The_result_of_a_sample_follows_the_schema(string sample) =>
-        await FollowsTheSchema(await Scanned.SampleAsync(sample));
+        await AssertMatchesSchemaAsync(await Scanned.ScanSampleAsync(sample));
 
     [Theory]
     [InlineData("patroni")]
     [InlineData("eshoponcontainers")]
     [InlineData("run-aspnetcore-microservices")]
-    public async Task The_result_of_a_real_tree_follows_the_schema(string tree) =>
-        await FollowsTheSchema(await Scanned.CorpusAsync(tree));
+    public async Task The_result_of_a_real_repository_follows_the_schema(string tree) =>
+        await AssertMatchesSchemaAsync(await Scanned.ScanCorpusAsync(tree));
 }

@@ -2,13 +2,13 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>A shop in Compose, with a chart that is not rendered and loose Kubernetes objects beside it.</summary>
+/// <summary>Scans a shop defined in Compose, with a chart that is not rendered and standalone Kubernetes objects.</summary>
 public sealed class RobotShopTests
 {
     [Fact]
     public async Task The_shop_has_twelve_services_of_which_four_are_stores()
     {
-        var target = await TargetAsync("compose:robot-shop");
+        var target = await GetTargetAsync("compose:robot-shop");
 
         Assert.Equal(12, target.Components.Length);
         Assert.Equal(
@@ -24,53 +24,55 @@ public sealed class RobotShopTests
     }
 
     [Fact]
-    public async Task A_start_order_is_all_that_the_file_shows_and_the_door_the_only_certain_single_point()
+    public async Task The_file_shows_only_startup_order_and_the_entry_point_is_the_only_certain_single_point_of_failure()
     {
-        var assessment = await Scanned.CorpusAsync("robot-shop");
-        var target = await TargetAsync("compose:robot-shop");
+        var assessment = await Scanned.ScanCorpusAsync("robot-shop");
+        var target = await GetTargetAsync("compose:robot-shop");
 
         Assert.Equal(12, target.Dependencies.Length);
-        Assert.All(target.Dependencies, d => Assert.Equal((Phase.Startup, Strength.Unknown), (d.Phase, d.Strength)));
+        Assert.All(target.Dependencies, d =>
+            Assert.Equal((UsagePhases.Startup, DependencyStrength.Unknown), (d.Phase, d.Strength))
+        );
         var findings = assessment.Findings.Where(f => f.TargetId == target.Id).ToArray();
-        Assert.Equal("compose:robot-shop/web", Assert.Single(findings, f => f.Verdict == Verdict.Certain).NodeId);
-        Assert.All(findings.Where(f => f.Verdict != Verdict.Certain), f =>
-            Assert.Equal((FindingLevel.Note, Mode.Start), (f.Level, Assert.Single(f.Modes)))
+        Assert.Equal("compose:robot-shop/web", Assert.Single(findings, f => f.Verdict == OutageCertainty.Certain).NodeId);
+        Assert.All(findings.Where(f => f.Verdict != OutageCertainty.Certain), f =>
+            Assert.Equal((FindingLevel.Note, OperationMode.Start), (f.Level, Assert.Single(f.Modes)))
         );
         Assert.Equal(
             ["catalogue", "mongodb", "mysql", "payment", "rabbitmq", "redis", "shipping", "user"],
             findings
-                .Where(f => f.Verdict != Verdict.Certain)
+                .Where(f => f.Verdict != OutageCertainty.Certain)
                 .Select(f => f.NodeId["compose:robot-shop/".Length..])
                 .Order(StringComparer.Ordinal)
         );
     }
 
     [Fact]
-    public async Task The_load_generator_needs_the_door_by_its_variable()
+    public async Task The_load_generator_depends_on_the_entry_point_through_a_variable()
     {
-        var target = await TargetAsync("compose:robot-shop@load");
+        var target = await GetTargetAsync("compose:robot-shop@load");
 
         Assert.Contains(target.Dependencies, d =>
             d.From == "compose:robot-shop@load/load"
             && d.Targets.SequenceEqual(["compose:robot-shop@load/web"])
-            && d.Strength == Strength.Hard
-            && d.Evidence[^1] is { Text: "HOST", How: Certainty.Inferred }
+            && d.Strength == DependencyStrength.Hard
+            && d.Evidence[^1] is { Text: "HOST", How: EvidenceCertainty.Inferred }
         );
     }
 
     [Fact]
-    public async Task The_log_agent_on_each_node_is_no_entry_point()
+    public async Task The_per_node_log_agent_is_not_an_entry_point()
     {
-        var target = await TargetAsync("k8s");
+        var target = await GetTargetAsync("k8s");
 
         Assert.Contains(target.Components, c => c.Id == "k8s:logging/DaemonSet/fluentd" && c.Instances.IsUnknown);
         Assert.Equal(["k8s:default/Service/web", "k8s:default/VirtualService/robotshop#/"], target.EntryPoints.Select(e => e.Id));
     }
 
     [Fact]
-    public async Task Absent_Dockerfiles_are_told_once_for_each_Compose_file()
+    public async Task Missing_Dockerfiles_are_reported_once_per_Compose_file()
     {
-        var gaps = (await Scanned.CorpusAsync("robot-shop")).System.Gaps;
+        var gaps = (await Scanned.ScanCorpusAsync("robot-shop")).System.Gaps;
 
         Assert.Equal(
             [
@@ -87,6 +89,6 @@ public sealed class RobotShopTests
         Assert.DoesNotContain(gaps, g => g.At.Path.StartsWith("K8s/helm", StringComparison.Ordinal));
     }
 
-    private static async Task<DeploymentTarget> TargetAsync(string id) =>
-        Assert.Single((await Scanned.CorpusAsync("robot-shop")).System.Targets, t => t.Id == id);
+    private static async Task<DeploymentTarget> GetTargetAsync(string id) =>
+        Assert.Single((await Scanned.ScanCorpusAsync("robot-shop")).System.Targets, t => t.Id == id);
 }

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>A loss stops the routes that ask for what is lost, and no other.</summary>
+/// <summary>Verifies that a failure affects only the routes that call the failed component.</summary>
 public sealed class RouteLossTests
 {
     private const string Compose = """
@@ -30,11 +30,11 @@ public sealed class RouteLossTests
     )
     {
         using var shop = new Shop()
-            .With("compose.yaml", compose)
-            .With("src/Checkout/Program.cs", Program.Replace("ROUTES", routes, StringComparison.Ordinal));
+            .WithFile("compose.yaml", compose)
+            .WithFile("src/Checkout/Program.cs", Program.Replace("ROUTES", routes, StringComparison.Ordinal));
         foreach (var (path, text) in files)
         {
-            shop.With(path, text);
+            shop.WithFile(path, text);
         }
 
         return Assert.Single((await shop.ScanAsync()).System.Targets);
@@ -43,11 +43,11 @@ public sealed class RouteLossTests
     private static string Describe(EntryPoint entryPoint) =>
         $"{entryPoint.Name} {string.Join(", ", entryPoint.Routes)}".TrimEnd();
 
-    /// <summary>Names and routes of the entry points that fail without a component, for certain.</summary>
-    private static string[] StoppedBy(DeploymentTarget target, string name)
+    /// <summary>Returns the names and routes of the entry points that certainly fail without a component.</summary>
+    private static string[] GetFailedEntryPoints(DeploymentTarget target, string name)
     {
         var needs = target
-            .Dependencies.Where(d => d.Strength == Strength.Hard && (d.Phase & Phase.Request) != 0)
+            .Dependencies.Where(d => d.Strength == DependencyStrength.Hard && (d.Phase & UsagePhases.Request) != 0)
             .ToLookup(d => d.From, d => d.Targets[0], StringComparer.Ordinal);
         return [.. target.EntryPoints.Where(e => Reaches(e.ComponentId, [])).Select(Describe).Order(StringComparer.Ordinal)];
 
@@ -56,20 +56,20 @@ public sealed class RouteLossTests
     }
 
     [Fact]
-    public async Task Each_group_of_routes_with_the_same_needs_is_an_entry_point()
+    public async Task Each_group_of_routes_with_the_same_dependencies_is_an_entry_point()
     {
         var target = await ScanAsync("app.MapPost(\"/order\", () => 1);");
         Assert.Equal(
             ["checkout GET /popular", "checkout GET /price/{id}, POST /order"],
             target.EntryPoints.Select(Describe).Order(StringComparer.Ordinal)
         );
-        Assert.Equal(["checkout GET /popular"], StoppedBy(target, "ranks"));
-        Assert.Equal(2, StoppedBy(target, "checkout").Length);
+        Assert.Equal(["checkout GET /popular"], GetFailedEntryPoints(target, "ranks"));
+        Assert.Equal(2, GetFailedEntryPoints(target, "checkout").Length);
     }
 
-    /// <summary>What looks like a secret in a path is not shown, so that two routes may have one name.</summary>
+    /// <summary>Path segments that look like secrets are redacted, so two routes can have the same name.</summary>
     [Fact]
-    public async Task Routes_with_the_same_name_are_told_apart()
+    public async Task Routes_with_the_same_name_are_distinguished()
     {
         var target = await ScanAsync(
             """
@@ -78,11 +78,11 @@ public sealed class RouteLossTests
             """
         );
         Assert.Equal(2, target.EntryPoints.Select(e => e.Id).Distinct().Count());
-        Assert.Single(StoppedBy(target, "ranks"));
+        Assert.Single(GetFailedEntryPoints(target, "ranks"));
     }
 
     [Fact]
-    public async Task A_route_that_is_named_shows_its_own_line_although_another_one_needs_the_same()
+    public async Task A_named_route_shows_its_own_line_even_if_another_has_the_same_dependencies()
     {
         var target = await ScanAsync(
             "app.MapGet(\"/rare\", (IConnectionMultiplexer ranks) => ranks.GetDatabase().StringGetAsync(\"rare\"));",
@@ -90,20 +90,23 @@ public sealed class RouteLossTests
         );
         var rare = target.EntryPoints.Single(e => e.Name == "rarities");
 
-        Assert.Equal(7, target.Dependencies.Single(d => d.From == rare.ComponentId && !d.Code.IsEmpty).Evidence[0].At.Line);
+        Assert.Equal(
+            7,
+            target.Dependencies.Single(d => d.From == rare.ComponentId && !d.CodeDependencyIds.IsEmpty).Evidence[0].At.Line
+        );
     }
 
     [Fact]
-    public async Task Routes_that_all_need_the_same_stay_one()
+    public async Task Routes_with_identical_dependencies_remain_one_entry_point()
     {
         var target = await ScanAsync(
             "app.Use(async (context, next) => { await context.RequestServices.GetRequiredService<IConnectionMultiplexer>().GetDatabase().StringIncrementAsync(\"asked\"); await next(); });"
         );
-        Assert.Equal(["checkout"], StoppedBy(target, "ranks"));
+        Assert.Equal(["checkout"], GetFailedEntryPoints(target, "ranks"));
     }
 
     [Fact]
-    public async Task Who_calls_a_service_by_its_name_may_mean_any_of_its_routes()
+    public async Task A_caller_that_uses_only_the_service_name_may_depend_on_any_route()
     {
         var target = await ScanAsync(
             "",
@@ -121,11 +124,11 @@ public sealed class RouteLossTests
                 """
             )
         );
-        Assert.Equal(["checkout GET /popular", "web"], StoppedBy(target, "ranks"));
+        Assert.Equal(["checkout GET /popular", "web"], GetFailedEntryPoints(target, "ranks"));
     }
 
     [Fact]
-    public async Task A_third_party_that_no_entry_leads_to_stops_nothing()
+    public async Task A_third_party_that_no_entry_point_reaches_has_no_impact()
     {
         var target = await ScanAsync(
             files: (
@@ -135,6 +138,6 @@ public sealed class RouteLossTests
                 """
             )
         );
-        Assert.Empty(StoppedBy(target, "api.sendgrid.com"));
+        Assert.Empty(GetFailedEntryPoints(target, "api.sendgrid.com"));
     }
 }

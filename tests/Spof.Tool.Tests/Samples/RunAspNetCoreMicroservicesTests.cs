@@ -2,14 +2,16 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>One Compose file with its override and a YARP gateway; read against the files line by line.</summary>
+/// <summary>
+/// Scans one Compose file with its override and a YARP gateway. The expected results were checked against the files line by line.
+/// </summary>
 public sealed class RunAspNetCoreMicroservicesTests
 {
     private const string Id = "compose:src/";
 
     private static async Task<(DeploymentTarget Target, Finding[] Findings)> ScanAsync()
     {
-        var assessment = await Scanned.CorpusAsync("run-aspnetcore-microservices");
+        var assessment = await Scanned.ScanCorpusAsync("run-aspnetcore-microservices");
         return (Assert.Single(assessment.System.Targets), [.. assessment.Findings]);
     }
 
@@ -34,11 +36,11 @@ public sealed class RunAspNetCoreMicroservicesTests
             ],
             target.Components.Where(c => c.CanFail).Select(c => (c.Name, c.Kind, c.Technology))
         );
-        Assert.All(target.Components.Where(c => c.CanFail), c => Assert.Equal(Count.Exactly(1), c.Instances));
+        Assert.All(target.Components.Where(c => c.CanFail), c => Assert.Equal(Count.FromExact(1), c.Instances));
     }
 
     [Fact]
-    public async Task Each_value_and_route_that_names_a_service_is_a_hard_edge_and_there_is_no_other()
+    public async Task Hard_edges_come_exactly_from_the_values_and_routes_that_name_a_service()
     {
         var (target, _) = await ScanAsync();
 
@@ -60,33 +62,33 @@ public sealed class RunAspNetCoreMicroservicesTests
                 "yarpapigateway#/ordering-service/{**catch-all} yarpapigateway",
             ],
             target
-                .Dependencies.Where(d => d.Strength == Strength.Hard)
+                .Dependencies.Where(d => d.Strength == DependencyStrength.Hard)
                 .Select(d => $"{d.From[Id.Length..]} {Assert.Single(d.Targets)[Id.Length..]}")
                 .Order(StringComparer.Ordinal)
         );
         Assert.Equal(
             3,
             target.Dependencies.Count(d =>
-                d is { From: Id + "shopping.web", Strength: Strength.Unknown, Phase: not Phase.Startup }
+                d is { From: Id + "shopping.web", Strength: DependencyStrength.Unknown, Phase: not UsagePhases.Startup }
             )
         );
-        Assert.Equal(11, target.Dependencies.Count(d => d.Phase == Phase.Startup));
+        Assert.Equal(11, target.Dependencies.Count(d => d.Phase == UsagePhases.Startup));
         Assert.Empty(target.Unlinked);
     }
 
     [Fact]
-    public async Task The_broker_answers_to_the_host_name_that_its_container_is_given()
+    public async Task The_broker_is_resolved_by_the_host_name_of_its_container()
     {
         var (target, _) = await ScanAsync();
 
         var edge = Assert.Single(target.Dependencies, d =>
-            d.From == Id + "ordering.api" && d.Targets.Contains(Id + "messagebroker") && d.Phase != Phase.Startup
+            d.From == Id + "ordering.api" && d.Targets.Contains(Id + "messagebroker") && d.Phase != UsagePhases.Startup
         );
         Assert.Equal("src/docker-compose.override.yml:111", edge.Evidence[0].At.Path + ":" + edge.Evidence[0].At.Line);
     }
 
     [Fact]
-    public async Task Services_with_two_ports_are_one_entry_point_and_the_gateway_one_for_each_route()
+    public async Task A_service_with_two_ports_is_one_entry_point_and_the_gateway_has_one_per_route()
     {
         var (target, _) = await ScanAsync();
 
@@ -106,11 +108,11 @@ public sealed class RunAspNetCoreMicroservicesTests
     }
 
     [Fact]
-    public async Task Every_component_is_a_single_point_and_what_rests_on_a_guess_is_no_error()
+    public async Task Every_component_is_a_single_point_of_failure_and_inferred_findings_are_not_errors()
     {
         var (target, findings) = await ScanAsync();
 
-        Assert.All(findings, f => Assert.Equal(("SPOF7001", Verdict.Certain), (f.RuleId, f.Verdict)));
+        Assert.All(findings, f => Assert.Equal(("SPOF7001", OutageCertainty.Certain), (f.RuleId, f.Verdict)));
         Assert.Equal(
             target.Components.Where(c => c.CanFail).Select(c => c.Id),
             findings.Select(f => f.NodeId).Order(StringComparer.Ordinal)

@@ -20,13 +20,13 @@ internal sealed class SampleCopy : IDisposable
     public SampleCopy(string name)
     {
         _name = name;
-        var sample = Repository.Sample(name);
+        var sample = Repository.GetSamplePath(name);
         foreach (var file in Directory.EnumerateFiles(sample, "*", SearchOption.AllDirectories))
         {
             var relative = Path.GetRelativePath(sample, file);
             if (!relative.Split(Path.DirectorySeparatorChar).Any(segment => segment is "obj" or "bin"))
             {
-                _temporary.With(Path.Combine(name, relative), File.ReadAllText(file));
+                _temporary.WithFile(Path.Combine(name, relative), File.ReadAllText(file));
             }
         }
     }
@@ -48,7 +48,7 @@ internal sealed class SampleCopy : IDisposable
         start.Environment["NUGET_FALLBACK_PACKAGES"] = MachinePackages;
 
         using var process = Process.Start(start)!;
-        var (code, output, error) = await SpofProcess.EndAsync(process);
+        var (code, output, error) = await SpofProcess.WaitForExitAsync(process);
         Assert.True(code == 0, $"'dotnet {command}' failed for {_name}:\n{output}{error}");
     }
 

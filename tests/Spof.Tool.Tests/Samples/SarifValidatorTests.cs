@@ -5,8 +5,8 @@ using Spof.Reporting;
 namespace Spof.Tool.Tests.Samples;
 
 /// <summary>
-/// The public SARIF validator with its code-scanning rules. It runs where SPOF_SARIF_MULTITOOL names the program
-/// (<c>.ci/run</c> installs it); it exits with 0 whatever it finds, so the errors in its output are counted.
+/// Runs the public SARIF validator with its code-scanning rules if SPOF_SARIF_MULTITOOL names the program (<c>.ci/run</c>
+/// installs it). The validator always exits with 0, so the test counts the errors in its output.
 /// </summary>
 public sealed class SarifValidatorTests
 {
@@ -27,10 +27,12 @@ public sealed class SarifValidatorTests
             {
                 SarifReport.Write(
                     stream,
-                    await Scanned.SampleAsync(sample),
-                    new SarifOptions("0.1.0", 1, ReadFile: p => File.ReadAllText(Path.Combine(Repository.Sample(sample), p)))
+                    await Scanned.ScanSampleAsync(sample),
+                    new SarifOptions("0.1.0", 1, ReadFile: p =>
+                        File.ReadAllText(Path.Combine(Repository.GetSamplePath(sample), p))
+                    )
                     {
-                        TitlesByFinding = titlesByFinding,
+                        HasRulePerFinding = titlesByFinding,
                     }
                 );
             }

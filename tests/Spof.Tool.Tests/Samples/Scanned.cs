@@ -4,30 +4,30 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Scans of whole folders, each done once for all tests.</summary>
+/// <summary>Scans each folder once and shares the result among all tests.</summary>
 internal static class Scanned
 {
     private static readonly Dictionary<string, Lazy<Task<Assessment>>> Scans = new(StringComparer.Ordinal);
 
-    public static Task<Assessment> SampleAsync(string name) => FolderAsync(Repository.Sample(name));
+    public static Task<Assessment> ScanSampleAsync(string name) => ScanFolderAsync(Repository.GetSamplePath(name));
 
-    /// <summary>All samples as one repository.</summary>
-    public static Task<Assessment> SamplesAsync() => FolderAsync(Path.Combine(Repository.Root, "samples"));
+    /// <summary>Scans all samples as one repository.</summary>
+    public static Task<Assessment> ScanAllSamplesAsync() => ScanFolderAsync(Path.Combine(Repository.Root, "samples"));
 
-    public static Task<Assessment> CorpusAsync(string name)
+    public static Task<Assessment> ScanCorpusAsync(string name)
     {
         Assert.SkipWhen(Repository.Corpus is null, "The corpus of real manifests is not beside this checkout.");
-        return FolderAsync(Path.Combine(Repository.Corpus!, name));
+        return ScanFolderAsync(Path.Combine(Repository.Corpus!, name));
     }
 
-    public static Task<Assessment> FolderAsync(string folder)
+    public static Task<Assessment> ScanFolderAsync(string folder)
     {
         lock (Scans)
         {
             if (!Scans.TryGetValue(folder, out var scan))
             {
                 scan = new Lazy<Task<Assessment>>(() =>
-                    Scan.RunAsync(
+                    ScanPipeline.RunAsync(
                         new ScanRequest
                         {
                             Folder = folder,

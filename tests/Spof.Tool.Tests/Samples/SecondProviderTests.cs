@@ -2,7 +2,9 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>A provider that is called where another one has failed: a pair, and no single point of failure.</summary>
+/// <summary>
+/// Verifies that a provider and its fallback provider form a double failure instead of a single point of failure.
+/// </summary>
 public sealed class SecondProviderTests
 {
     private const string Inline = """
@@ -32,29 +34,29 @@ public sealed class SecondProviderTests
         public class Adyen(HttpClient http) { public async Task Charge() => (await http.PostAsync("v1/payments", null)).EnsureSuccessStatusCode(); }
         """;
 
-    private static bool IsAbout(CutSet set, params string[] hosts) =>
+    private static bool MatchesHosts(CutSet set, params string[] hosts) =>
         set.Events.Select(e => e.NodeId).Order().SequenceEqual(hosts.Select(h => "host:" + h).Order());
 
     [Theory]
     [InlineData(Inline)]
     [InlineData(Typed)]
-    public async Task Two_providers_are_a_pair_and_neither_stops_the_service_alone(string program)
+    public async Task Two_providers_form_a_double_failure_and_neither_stops_the_service_alone(string program)
     {
-        using var shop = new Shop().With("src/Checkout/Program.cs", program);
+        using var shop = new Shop().WithFile("src/Checkout/Program.cs", program);
         var assessment = await shop.ScanAsync();
 
         Assert.DoesNotContain(assessment.Findings, f =>
             f.RuleId is "SPOF7001" or "SPOF3001" && f.NodeId.StartsWith("host:", StringComparison.Ordinal)
         );
         var sets = assessment.Targets.SelectMany(t => t.EntryPoints).SelectMany(a => a.CutSets).ToArray();
-        Assert.DoesNotContain(sets, s => IsAbout(s, "api.stripe.com") || IsAbout(s, "api.adyen.com"));
-        Assert.Contains(sets, s => IsAbout(s, "api.stripe.com", "api.adyen.com") && s.Verdict == Verdict.Certain);
+        Assert.DoesNotContain(sets, s => MatchesHosts(s, "api.stripe.com") || MatchesHosts(s, "api.adyen.com"));
+        Assert.Contains(sets, s => MatchesHosts(s, "api.stripe.com", "api.adyen.com") && s.Verdict == OutageCertainty.Certain);
     }
 
     [Fact]
     public async Task A_provider_that_is_also_called_on_its_own_stays_a_single_point_of_failure()
     {
-        using var shop = new Shop().With(
+        using var shop = new Shop().WithFile(
             "src/Checkout/Program.cs",
             Typed.Replace(
                 "app.Run();",

@@ -6,39 +6,39 @@ using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>No secret of a connection string, a Secret or a variable reaches any output.</summary>
+/// <summary>Verifies that secrets in connection strings, Secrets, and variables never appear in any output.</summary>
 public sealed partial class SecrecyTests
 {
     [Theory]
     [InlineData("FragileShop", 3)]
     [InlineData("ResilientShop", 3)]
-    public async Task No_password_of_a_sample_reaches_an_output(string sample, int least)
+    public async Task No_sample_password_appears_in_any_output(string sample, int least)
     {
-        var folder = Repository.Sample(sample);
+        var folder = Repository.GetSamplePath(sample);
         var secrets = Directory
             .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
             .Where(f =>
                 Path.GetExtension(f) is ".yml" or ".yaml" or ".json" or ".env" && !f.Contains("obj", StringComparison.Ordinal)
             )
-            .SelectMany(f => Password().Matches(File.ReadAllText(f)).Select(m => m.Groups["value"].Value))
+            .SelectMany(f => GetPasswordRegex().Matches(File.ReadAllText(f)).Select(m => m.Groups["value"].Value))
             .Where(v => v.Length > 3 && v != "name")
             .Distinct()
             .ToArray();
         Assert.True(secrets.Length >= least, $"The sample holds only {secrets.Length} passwords: {string.Join(", ", secrets)}");
 
-        var outputs = Outputs(await Scanned.SampleAsync(sample));
+        var outputs = RenderAllOutputs(await Scanned.ScanSampleAsync(sample));
         Assert.All(secrets, secret => Assert.DoesNotContain(secret, outputs, StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task No_secret_or_account_reaches_an_output_from_any_place_of_a_tree()
+    public async Task No_secret_or_account_from_any_repository_location_appears_in_any_output()
     {
         using var tree = new SecretTree();
 
-        var assessment = await Scanned.FolderAsync(tree.Root);
-        var outputs = Outputs(assessment);
+        var assessment = await Scanned.ScanFolderAsync(tree.Root);
+        var outputs = RenderAllOutputs(assessment);
 
-        // What holds the markers was read and is shown.
+        // The inputs that contain the markers were read and appear in the output.
         Assert.Equal(
             ["compose:shop", "compose:stack", "k8s"],
             assessment.System.Targets.Select(t => t.Id).Order(StringComparer.Ordinal)
@@ -61,17 +61,19 @@ public sealed partial class SecrecyTests
             shown => Assert.Contains(shown, outputs, StringComparison.Ordinal)
         );
         Assert.Empty(
-            SecretTree.Markers.Where(m => outputs.Contains(m, StringComparison.Ordinal)).Select(m => Around(outputs, m))
+            SecretTree
+                .Markers.Where(m => outputs.Contains(m, StringComparison.Ordinal))
+                .Select(m => GetSurroundingText(outputs, m))
         );
     }
 
-    private static string Around(string text, string marker)
+    private static string GetSurroundingText(string text, string marker)
     {
         var at = text.IndexOf(marker, StringComparison.Ordinal);
         return text[Math.Max(0, at - 150)..Math.Min(text.Length, at + marker.Length + 20)];
     }
 
-    private static string Outputs(Assessment assessment)
+    private static string RenderAllOutputs(Assessment assessment)
     {
         using var json = new MemoryStream();
         SpofJson.Write(json, assessment);
@@ -81,12 +83,12 @@ public sealed partial class SecrecyTests
         new TextReport(text, assessment, TextDetail.Diagnostic).Write();
         foreach (var finding in assessment.Findings)
         {
-            new FindingReport(text, assessment, finding, Screen.None).Write();
+            new FindingReport(text, assessment, finding, TerminalStyle.Plain).Write();
         }
 
         return Encoding.UTF8.GetString(json.ToArray()) + Encoding.UTF8.GetString(sarif.ToArray()) + text;
     }
 
     [GeneratedRegex("""(?i)(password|pwd|api[-_]?key|secret)["']?\s*[=:]\s*["']?(?<value>[A-Za-z0-9][A-Za-z0-9_\-.!]+)""")]
-    private static partial Regex Password();
+    private static partial Regex GetPasswordRegex();
 }

@@ -4,14 +4,15 @@ using System.Text.RegularExpressions;
 namespace Spof.Tool.Tests.Samples;
 
 /// <summary>
-/// A folder that holds a marker in every place where people put secrets. <c>hunterNN</c> is a password and <c>joeNN</c> an account that only
-/// their places give away, <c>Winter2026!NN</c> one where nothing speaks of a secret; <c>Zq7HiddenNNKp4Wm9Xt2Rb</c> is a token that its shape gives away.
+/// A folder with a marker in every location where people put secrets. <c>hunterNN</c> is a password and <c>joeNN</c> is an
+/// account, both recognizable only by location. <c>Winter2026!NN</c> is a password in a location that does not suggest a secret.
+/// <c>Zq7HiddenNNKp4Wm9Xt2Rb</c> is a token that is recognizable by its format.
 /// </summary>
 internal sealed partial class SecretTree : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("spof-secrets-");
 
-    private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+    private static string ToBase64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 
     private static readonly (string Path, string Text)[] Files =
     [
@@ -226,7 +227,7 @@ internal sealed partial class SecretTree : IDisposable
             apiVersion: v1
             kind: Secret
             metadata: { name: keys }
-            data: { mongo: {{Base64("mongodb://joe76:hunter76@mongo.acme.io/x")}}, plain: {{Base64("hunter77")}} }
+            data: { mongo: {{ToBase64("mongodb://joe76:hunter76@mongo.acme.io/x")}}, plain: {{ToBase64("hunter77")}} }
             stringData: { url: "https://joe78:hunter78@s.acme.io/", other: hunter79 }
             ---
             apiVersion: v1
@@ -278,7 +279,7 @@ internal sealed partial class SecretTree : IDisposable
                 - { matches: [ { path: { value: "/in/Zq7Hidden88Kp4Wm9Xt2Rb" } }, { path: { value: "/in/Zq7Hidden89Kp4Wm9Xt2Rb" } } ], backendRefs: [ { name: web, port: 80 } ] }
             """
         ),
-        // Places that no key stands beside: comments, arguments by position, texts in pieces, paths.
+        // Locations without an adjacent key: comments, positional arguments, concatenated strings, and paths.
         (
             "Api/Api.csproj",
             """
@@ -461,18 +462,18 @@ internal sealed partial class SecretTree : IDisposable
     public static IReadOnlyList<string> Markers { get; } =
     [
         .. Files
-            .SelectMany(f => Marker().Matches(f.Text))
+            .SelectMany(f => GetMarkerRegex().Matches(f.Text))
             .Select(m => m.Value)
             .Append("joe76")
             .Append("hunter76")
             .Append("hunter77")
-            .Append(Base64("hunter77"))
-            .Append(Base64("mongodb://joe76:hunter76@mongo.acme.io/x"))
+            .Append(ToBase64("hunter77"))
+            .Append(ToBase64("mongodb://joe76:hunter76@mongo.acme.io/x"))
             .Distinct(StringComparer.Ordinal),
     ];
 
     public void Dispose() => _folder.Delete(recursive: true);
 
     [GeneratedRegex(@"(hunter|joe|Zq7Hidden)\d\d|Winter2026!\w\w")]
-    private static partial Regex Marker();
+    private static partial Regex GetMarkerRegex();
 }

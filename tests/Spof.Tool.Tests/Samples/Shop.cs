@@ -4,13 +4,15 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>A small repository, one web service in C# with a Compose file that runs it twice, scanned as <c>spof scan</c> does.</summary>
+/// <summary>
+/// A small repository with one C# web service and a Compose file that runs two replicas. It is scanned as by <c>spof scan</c>.
+/// </summary>
 internal sealed class Shop : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("spof-shop-").FullName;
 
     public Shop() =>
-        With(
+        WithFile(
                 "compose.yaml",
                 """
                 name: shop
@@ -21,14 +23,14 @@ internal sealed class Shop : IDisposable
                     deploy: { replicas: 2 }
                 """
             )
-            .With(
+            .WithFile(
                 "src/Checkout/Checkout.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>
                 """
             );
 
-    public Shop With(string path, string text)
+    public Shop WithFile(string path, string text)
     {
         var full = Path.Combine(_folder, path);
         Directory.CreateDirectory(Path.GetDirectoryName(full)!);
@@ -37,7 +39,7 @@ internal sealed class Shop : IDisposable
     }
 
     public Task<Assessment> ScanAsync() =>
-        Scan.RunAsync(
+        ScanPipeline.RunAsync(
             new ScanRequest
             {
                 Folder = _folder,

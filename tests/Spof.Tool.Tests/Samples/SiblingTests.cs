@@ -5,12 +5,12 @@ namespace Spof.Tool.Tests.Samples;
 public sealed class SiblingTests
 {
     [Fact]
-    public async Task Both_samples_are_judged_with_their_code_when_the_folder_above_them_is_scanned()
+    public async Task Both_samples_are_analyzed_with_their_code_when_their_parent_folder_is_scanned()
     {
-        var together = await Scanned.SamplesAsync();
+        var together = await Scanned.ScanAllSamplesAsync();
         foreach (var sample in new[] { "FragileShop", "ResilientShop" })
         {
-            var alone = await Scanned.SampleAsync(sample);
+            var alone = await Scanned.ScanSampleAsync(sample);
             var target = together.System.Targets.Single(t =>
                 t.Role == TargetRole.Judged && t.Id.Contains(sample, StringComparison.Ordinal)
             );

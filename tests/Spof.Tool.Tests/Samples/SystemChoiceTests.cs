@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Which systems a repository holds, and which form of each is judged.</summary>
+/// <summary>Tests which systems are found in a repository and which deployment of each is analyzed.</summary>
 public sealed class SystemChoiceTests : IDisposable
 {
     private const string Forgetful = """
@@ -23,35 +23,35 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("something-unknown", "k8s")]
     public async Task A_cluster_is_production_unless_it_runs_none_of_the_services(string image, string judged)
     {
-        Project("src/Ferry");
-        Compose("run/compose.yaml", "ferry", "rabbitmq");
-        Deployment("k8s/all.yaml", image);
-        Assert.Equal(judged, await JudgedAsync());
+        WriteProject("src/Ferry");
+        WriteCompose("run/compose.yaml", "ferry", "rabbitmq");
+        WriteDeployment("k8s/all.yaml", image);
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
     [InlineData("zipkin", "code")]
     [InlineData("rabbitmq", "k8s")]
-    public async Task A_cluster_with_nothing_but_tools_of_operators_is_not_the_system(string image, string judged)
+    public async Task A_cluster_with_only_operations_tools_is_not_the_system(string image, string judged)
     {
-        Project("src/Ferry");
-        Deployment("k8s/all.yaml", image);
-        Assert.Equal(judged, await JudgedAsync());
+        WriteProject("src/Ferry");
+        WriteDeployment("k8s/all.yaml", image);
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
     [InlineData("Development", "ferry", "k8s")]
     [InlineData("Production", "ferry", "k8s tf:cloud")]
     [InlineData("Development", "something-unknown", "k8s tf:cloud")]
-    public async Task A_cloud_that_is_tagged_for_development_gives_way_to_the_cluster_that_runs_the_programs(
+    public async Task The_cluster_that_runs_the_programs_is_preferred_to_a_cloud_deployment_tagged_for_development(
         string tag,
         string image,
         string judged
     )
     {
-        Project("src/Ferry");
-        Deployment("k8s/all.yaml", image);
-        _folder.With(
+        WriteProject("src/Ferry");
+        WriteDeployment("k8s/all.yaml", image);
+        _folder.WithFile(
             "cloud/main.tf",
             $$"""
             resource "azurerm_linux_web_app" "site" {
@@ -60,20 +60,20 @@ public sealed class SystemChoiceTests : IDisposable
             }
             """
         );
-        Assert.Equal(judged, await JudgedAsync());
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
     [InlineData(false, "compose:kiosk k8s")]
     [InlineData(true, "k8s")]
-    public async Task A_cluster_stands_for_the_Compose_files_of_its_own_system_only(bool oneSolution, string judged)
+    public async Task A_cluster_supersedes_only_the_Compose_files_of_its_own_system(bool oneSolution, string judged)
     {
-        Project("ferry/Ferry");
-        Project("kiosk/Kiosk");
-        Solution("All.slnx", oneSolution ? ["ferry/Ferry", "kiosk/Kiosk"] : ["ferry/Ferry"]);
-        Deployment("ferry/all.yaml", "ferry");
-        Compose("kiosk/compose.yaml", "kiosk");
-        Assert.Equal(judged, await JudgedAsync());
+        WriteProject("ferry/Ferry");
+        WriteProject("kiosk/Kiosk");
+        WriteSolution("All.slnx", oneSolution ? ["ferry/Ferry", "kiosk/Kiosk"] : ["ferry/Ferry"]);
+        WriteDeployment("ferry/all.yaml", "ferry");
+        WriteCompose("kiosk/compose.yaml", "kiosk");
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
@@ -83,12 +83,12 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("local/compose.yaml", "compose:run")]
     [InlineData("tests/compose.yaml", "compose:run")]
     [InlineData("south/compose.yaml", "compose:run compose:south")]
-    public async Task Of_two_forms_the_one_nearer_to_production_is_judged(string second, string judged)
+    public async Task The_deployment_closer_to_production_is_analyzed(string second, string judged)
     {
-        Project("src/Ferry");
-        Compose("run/compose.yaml", "ferry", "redis");
-        Compose(second, "ferry", "redis");
-        Assert.Equal(judged, await JudgedAsync());
+        WriteProject("src/Ferry");
+        WriteCompose("run/compose.yaml", "ferry", "redis");
+        WriteCompose(second, "ferry", "redis");
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
@@ -97,34 +97,37 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("build", "ferry", "compose:build")]
     [InlineData("examples", "ferry", "compose:examples")]
     [InlineData("run", "something-unknown", "compose:run")]
-    public async Task Containers_beside_a_program_are_judged_when_they_may_deploy_it(string folder, string image, string judged)
+    public async Task Containers_next_to_a_program_are_analyzed_if_they_may_deploy_it(string folder, string image, string judged)
     {
-        Project("src/Ferry");
-        Compose(folder + "/compose.yaml", image, "redis", "mongo");
-        Assert.Equal(judged, await JudgedAsync());
+        WriteProject("src/Ferry");
+        WriteCompose(folder + "/compose.yaml", image, "redis", "mongo");
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Fact]
-    public async Task The_containers_of_the_tests_of_a_library_are_named_and_fail_no_build()
+    public async Task Test_containers_of_a_library_are_listed_and_do_not_fail_the_build()
     {
-        Project("src/Tides", "Microsoft.NET.Sdk");
-        Compose("tests/compose.yaml", "rabbitmq", "stub");
+        WriteProject("src/Tides", "Microsoft.NET.Sdk");
+        WriteCompose("tests/compose.yaml", "rabbitmq", "stub");
 
-        var (code, output, _) = await Commands.Shop.RunAsync("scan", _folder.Root);
+        var (code, output, _) = await Commands.ShopFixture.RunAsync("scan", _folder.Root);
         Assert.Equal(0, code);
         Assert.Contains("Also found: compose:tests (select with --target)", output, StringComparison.Ordinal);
-        Assert.Equal(3, (await Commands.Shop.RunAsync("fail", "stub", "--expect", "survive", "--path", _folder.Root)).Code);
-        Assert.Equal(1, (await Commands.Shop.RunAsync("scan", _folder.Root, "--target", "compose:tests")).Code);
+        Assert.Equal(
+            3,
+            (await Commands.ShopFixture.RunAsync("fail", "stub", "--expect", "survive", "--path", _folder.Root)).Code
+        );
+        Assert.Equal(1, (await Commands.ShopFixture.RunAsync("scan", _folder.Root, "--target", "compose:tests")).Code);
     }
 
     [Theory]
     [InlineData(true, "k8s")]
     [InlineData(false, "k8s:examples")]
-    public async Task Examples_count_where_there_is_nothing_else(bool hasProduct, string judged)
+    public async Task Examples_are_analyzed_if_there_is_nothing_else(bool hasProduct, string judged)
     {
-        Deployment("examples/all.yaml", "toy");
-        Deployment(hasProduct ? "k8s/all.yaml" : "tests/all.yaml", "ferry");
-        Assert.Equal(judged, await JudgedAsync());
+        WriteDeployment("examples/all.yaml", "toy");
+        WriteDeployment(hasProduct ? "k8s/all.yaml" : "tests/all.yaml", "ferry");
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
@@ -133,27 +136,34 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("tools/Other", false, false)]
     [InlineData("tools/Other", true, true)]
     [InlineData("src/Lab/Samples/Other", false, true)]
-    public async Task Samples_tests_and_tools_are_no_services_unless_they_are_deployed(string other, bool isDeployed, bool counts)
+    public async Task Samples_tests_and_tools_are_not_services_unless_they_are_deployed(
+        string other,
+        bool isDeployed,
+        bool counts
+    )
     {
-        Project("src/Ferry");
-        Project(other);
-        _folder.With(other + "/Program.cs", Forgetful);
-        Compose("run/compose.yaml", isDeployed ? ["ferry", "other"] : ["ferry"]);
-        Assert.Equal(counts, (await Scanned.FolderAsync(_folder.Root)).System.CodeFindings.Any(f => f.ProjectId == "code:Other"));
+        WriteProject("src/Ferry");
+        WriteProject(other);
+        _folder.WithFile(other + "/Program.cs", Forgetful);
+        WriteCompose("run/compose.yaml", isDeployed ? ["ferry", "other"] : ["ferry"]);
+        Assert.Equal(
+            counts,
+            (await Scanned.ScanFolderAsync(_folder.Root)).System.CodeFindings.Any(f => f.ProjectId == "code:Other")
+        );
     }
 
     [Theory]
     [InlineData("Pulumi.Aws", 1)]
     [InlineData("Spectre.Console", 2)]
-    public async Task The_program_that_deploys_the_rest_is_no_entry_point(string package, int entryPoints)
+    public async Task A_deployment_program_is_not_an_entry_point(string package, int entryPoints)
     {
-        Project("src/Ferry");
-        Project(
+        WriteProject("src/Ferry");
+        WriteProject(
             "src/Setup",
             "Microsoft.NET.Sdk",
             $"""<PropertyGroup><OutputType>Exe</OutputType></PropertyGroup><ItemGroup><PackageReference Include="{package}" Version="1.0.0" /></ItemGroup>"""
         );
-        Assert.Equal(entryPoints, (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single().EntryPoints.Length);
+        Assert.Equal(entryPoints, (await Scanned.ScanFolderAsync(_folder.Root)).System.Targets.Single().EntryPoints.Length);
     }
 
     [Theory]
@@ -162,66 +172,64 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("src", false, "ferry", "code")]
     [InlineData("samples", true, "other", "code:Ferry code:Kiosk")]
     [InlineData("samples", true, "ferry", "code")]
-    public async Task Programs_are_one_system_when_something_connects_them(
-        string folder,
-        bool oneSolution,
-        string called,
-        string judged
-    )
+    public async Task Connected_programs_form_one_system(string folder, bool oneSolution, string called, string judged)
     {
         string[] both = [folder + "/Ferry", folder + "/Kiosk"];
-        Array.ForEach(both, p => Project(p));
-        Solution("One.slnx", oneSolution ? both : both[..1]);
-        Solution("Two.slnx", both[1..]);
-        _folder.With(
+        Array.ForEach(both, p => WriteProject(p));
+        WriteSolution("One.slnx", oneSolution ? both : both[..1]);
+        WriteSolution("Two.slnx", both[1..]);
+        _folder.WithFile(
             both[1] + "/Program.cs",
             $"""
             var app = WebApplication.Create(args);
             app.MapGet("/", () => new HttpClient().GetStringAsync("http://{called}/times"));
             """
         );
-        Assert.Equal(judged, await JudgedAsync());
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
     [InlineData("harbour-boats", true)]
     [InlineData("harbour-agent", false)]
-    public async Task What_one_form_builds_for_a_service_runs_in_the_other(string image, bool runs)
+    public async Task The_project_that_one_deployment_builds_for_a_service_is_linked_in_the_other(string image, bool runs)
     {
-        Project("src/Ferry");
+        WriteProject("src/Ferry");
         _folder
-            .With("src/Ferry/Dockerfile", "FROM runtime\nENTRYPOINT [\"dotnet\", \"Ferry.dll\"]")
-            .With("compose.yaml", "services: { boats: { build: src/Ferry } }");
-        Deployment("k8s/all.yaml", "boats-deployment", image);
-        Assert.Equal(runs, (await Scanned.FolderAsync(_folder.Root)).System.Targets[0].Components.Any(c => c.Id == "code:Ferry"));
+            .WithFile("src/Ferry/Dockerfile", "FROM runtime\nENTRYPOINT [\"dotnet\", \"Ferry.dll\"]")
+            .WithFile("compose.yaml", "services: { boats: { build: src/Ferry } }");
+        WriteDeployment("k8s/all.yaml", "boats-deployment", image);
+        Assert.Equal(
+            runs,
+            (await Scanned.ScanFolderAsync(_folder.Root)).System.Targets[0].Components.Any(c => c.Id == "code:Ferry")
+        );
     }
 
     [Theory]
     [InlineData("tests/full", "ferry 1")]
     [InlineData("sites/north", "ferry 4, radar 1")]
-    public async Task A_component_of_Kustomize_counts_where_the_product_takes_it_in(string overlay, string running)
+    public async Task A_Kustomize_component_applies_where_the_product_includes_it(string overlay, string running)
     {
-        Deployment("base/all.yaml", "ferry");
-        Deployment("extra/all.yaml", "radar");
+        WriteDeployment("base/all.yaml", "ferry");
+        WriteDeployment("extra/all.yaml", "radar");
         _folder
-            .With("base/kustomization.yaml", "resources: [all.yaml]")
-            .With("extra/kustomization.yaml", "kind: Component\nresources: [all.yaml]\nreplicas: [{ name: ferry, count: 4 }]")
-            .With(overlay + "/kustomization.yaml", "resources: [../../base]\ncomponents: [../../extra]");
-        var target = (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single(t => t.Role == TargetRole.Judged);
+            .WithFile("base/kustomization.yaml", "resources: [all.yaml]")
+            .WithFile("extra/kustomization.yaml", "kind: Component\nresources: [all.yaml]\nreplicas: [{ name: ferry, count: 4 }]")
+            .WithFile(overlay + "/kustomization.yaml", "resources: [../../base]\ncomponents: [../../extra]");
+        var target = (await Scanned.ScanFolderAsync(_folder.Root)).System.Targets.Single(t => t.Role == TargetRole.Judged);
         Assert.Equal(running, string.Join(", ", target.Components.Select(c => $"{c.Name} {c.Instances}")));
     }
 
     [Theory]
     [InlineData("[all.yaml]", "k8s k8s:shore")]
     [InlineData("[all.yaml, ../ship]", "k8s")]
-    public async Task Kustomizations_that_share_nothing_and_define_the_same_are_two_systems(string resources, string judged)
+    public async Task Unrelated_kustomizations_that_define_the_same_objects_are_two_systems(string resources, string judged)
     {
-        Deployment("ship/all.yaml", "ferry");
-        Deployment("shore/all.yaml", "ferry");
+        WriteDeployment("ship/all.yaml", "ferry");
+        WriteDeployment("shore/all.yaml", "ferry");
         _folder
-            .With("ship/kustomization.yaml", "resources: [all.yaml]")
-            .With("shore/kustomization.yaml", "resources: " + resources);
-        Assert.Equal(judged, await JudgedAsync());
+            .WithFile("ship/kustomization.yaml", "resources: [all.yaml]")
+            .WithFile("shore/kustomization.yaml", "resources: " + resources);
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
@@ -229,43 +237,43 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("infra/terragrunt.hcl", "Development", 4)]
     [InlineData("infra/terragrunt.hcl", "Production", 1)]
     [InlineData("examples/Chart.yaml", "Development", 1)]
-    public async Task Compose_of_a_developer_gives_no_verdict_on_a_production_that_is_not_read(
+    public async Task A_development_Compose_file_gives_no_result_for_an_unread_production_deployment(
         string unread,
         string environment,
         int code
     )
     {
-        Project("src/Ferry");
+        WriteProject("src/Ferry");
         _folder
-            .With(unread, "name: ferry")
-            .With(Path.GetDirectoryName(unread) + "/templates/all.tpl", Unrenderable)
-            .With("spof.yml", "gate: { coverage: 1 }")
-            .With(
+            .WithFile(unread, "name: ferry")
+            .WithFile(Path.GetDirectoryName(unread) + "/templates/all.tpl", Unrenderable)
+            .WithFile("spof.yml", "gate: { coverage: 1 }")
+            .WithFile(
                 "run/compose.yaml",
                 $"services: {{ ferry: {{ image: ferry, ports: ['80:80'], environment: [DOTNET_ENVIRONMENT={environment}] }} }}"
             );
-        Assert.Equal(code, (await Commands.Shop.RunAsync("scan", _folder.Root)).Code);
-        Assert.Equal(code == 1 ? FindingLevel.Error : FindingLevel.Note, await LevelAsync("ferry"));
-        Assert.Equal(1, (await Commands.Shop.RunAsync("scan", _folder.Root, "--target", "compose:run")).Code);
+        Assert.Equal(code, (await Commands.ShopFixture.RunAsync("scan", _folder.Root)).Code);
+        Assert.Equal(code == 1 ? FindingLevel.Error : FindingLevel.Note, await GetSeverityAsync("ferry"));
+        Assert.Equal(1, (await Commands.ShopFixture.RunAsync("scan", _folder.Root, "--target", "compose:run")).Code);
     }
 
     [Theory]
     [InlineData("ferry-migrator", FindingLevel.Note)]
     [InlineData("migration-permits", FindingLevel.Warning)]
-    public async Task Nobody_misses_the_program_that_migrates_a_database(string name, FindingLevel level)
+    public async Task A_database_migration_program_is_only_a_note(string name, FindingLevel level)
     {
-        Project("src/" + name, "Microsoft.NET.Sdk.Worker");
-        Deployment("k8s/all.yaml", name);
-        Assert.Equal(level, await LevelAsync(name));
+        WriteProject("src/" + name, "Microsoft.NET.Sdk.Worker");
+        WriteDeployment("k8s/all.yaml", name);
+        Assert.Equal(level, await GetSeverityAsync(name));
     }
 
     [Theory]
     [InlineData("mailpit", FindingLevel.Note)]
     [InlineData("webmail", FindingLevel.Error)]
-    public async Task A_tool_of_the_operators_stays_one_behind_an_ingress(string name, FindingLevel level)
+    public async Task An_operations_tool_behind_an_ingress_is_still_a_tool(string name, FindingLevel level)
     {
-        Deployment("k8s/all.yaml", name);
-        _folder.With(
+        WriteDeployment("k8s/all.yaml", name);
+        _folder.WithFile(
             "k8s/door.yaml",
             """
             { apiVersion: v1, kind: Service, metadata: { name: mail }, spec: { selector: { app: main }, ports: [{ port: 80 }] } }
@@ -273,44 +281,44 @@ public sealed class SystemChoiceTests : IDisposable
             { apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: door }, spec: { defaultBackend: { service: { name: mail, port: { number: 80 } } } } }
             """
         );
-        Assert.Equal(level, await LevelAsync(name));
+        Assert.Equal(level, await GetSeverityAsync(name));
     }
 
     [Theory]
     [InlineData("Console.WriteLine();", "code:Ferry")]
     [InlineData("await new HttpClient().GetAsync(\"http://tides/today\");", "code:Ferry code:Words")]
-    public async Task A_console_program_that_has_to_do_with_nothing_is_a_tool(string code, string judged)
+    public async Task An_unconnected_console_program_is_a_tool(string code, string judged)
     {
-        Project("src/Ferry");
-        Solution("Ferry.slnx", ["src/Ferry"]);
-        Project("texts/Words", "Microsoft.NET.Sdk", "<PropertyGroup><OutputType>Exe</OutputType></PropertyGroup>");
-        _folder.With("texts/Words/Program.cs", code);
-        Assert.Equal(judged, await JudgedAsync());
+        WriteProject("src/Ferry");
+        WriteSolution("Ferry.slnx", ["src/Ferry"]);
+        WriteProject("texts/Words", "Microsoft.NET.Sdk", "<PropertyGroup><OutputType>Exe</OutputType></PropertyGroup>");
+        _folder.WithFile("texts/Words/Program.cs", code);
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
     [InlineData(true, "readinessProbe: { httpGet: { path: /well } }", FindingLevel.Warning)]
     [InlineData(true, "", FindingLevel.Note)]
     [InlineData(false, "", FindingLevel.Note)]
-    public async Task Health_in_development_only_is_a_note_while_no_probe_is_seen_to_ask(
+    public async Task A_development_only_health_endpoint_is_a_note_unless_a_probe_is_known_to_call_it(
         bool isRead,
         string probe,
         FindingLevel level
     )
     {
-        Project("src/Ferry");
-        _folder.With("chart/templates/all.yaml", Unrenderable);
-        Deployment(isRead ? "chart/templates/all.yaml" : "chart/templates/_unused.yaml", "ferry", more: probe);
+        WriteProject("src/Ferry");
+        _folder.WithFile("chart/templates/all.yaml", Unrenderable);
+        WriteDeployment(isRead ? "chart/templates/all.yaml" : "chart/templates/_unused.yaml", "ferry", more: probe);
         _folder
-            .With("chart/Chart.yaml", "name: ferry")
-            .With(
+            .WithFile("chart/Chart.yaml", "name: ferry")
+            .WithFile(
                 "src/Ferry/Program.cs",
                 """
                 var app = WebApplication.Create(args);
                 if (app.Environment.IsDevelopment()) app.MapHealthChecks("/well");
                 """
             );
-        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF5002").Level);
+        Assert.Equal(level, (await Scanned.ScanFolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF5002").Level);
     }
 
     [Theory]
@@ -318,9 +326,9 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("1", FindingLevel.Note)]
     public async Task A_client_that_no_request_waits_for_is_a_note(string answer, FindingLevel level)
     {
-        Project("src/Ferry");
-        Deployment("k8s/all.yaml", "ferry");
-        _folder.With(
+        WriteProject("src/Ferry");
+        WriteDeployment("k8s/all.yaml", "ferry");
+        _folder.WithFile(
             "src/Ferry/Program.cs",
             $$"""
             var builder = WebApplication.CreateBuilder(args);
@@ -335,7 +343,7 @@ public sealed class SystemChoiceTests : IDisposable
             }
             """
         );
-        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3015").Level);
+        Assert.Equal(level, (await Scanned.ScanFolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3015").Level);
     }
 
     [Theory]
@@ -343,11 +351,11 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("samples/Ferry", FindingLevel.Note)]
     public async Task A_sample_may_keep_its_data_in_memory(string folder, FindingLevel level)
     {
-        Project(
+        WriteProject(
             folder,
             more: """<ItemGroup><PackageReference Include="Microsoft.EntityFrameworkCore.InMemory" Version="10.0.0" /></ItemGroup>"""
         );
-        _folder.With(
+        _folder.WithFile(
             folder + "/Program.cs",
             """
             using Microsoft.EntityFrameworkCore;
@@ -355,7 +363,7 @@ public sealed class SystemChoiceTests : IDisposable
             class Tickets : DbContext;
             """
         );
-        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF2006").Level);
+        Assert.Equal(level, (await Scanned.ScanFolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF2006").Level);
     }
 
     [Theory]
@@ -364,12 +372,12 @@ public sealed class SystemChoiceTests : IDisposable
     public async Task Values_that_change_only_an_Ingress_are_a_variant(string changed, string judged)
     {
         _folder
-            .With("deploy.sh", "helm install ferry chart -f $FILE-door.yaml")
-            .With("north-door.yaml", "class: 1")
-            .With("south-door.yaml", changed)
-            .With("chart/Chart.yaml", "apiVersion: v2\nname: ferry\nversion: 1.0.0")
-            .With("chart/values.yaml", "replicas: 1\nclass: 0")
-            .With(
+            .WithFile("deploy.sh", "helm install ferry chart -f $FILE-door.yaml")
+            .WithFile("north-door.yaml", "class: 1")
+            .WithFile("south-door.yaml", changed)
+            .WithFile("chart/Chart.yaml", "apiVersion: v2\nname: ferry\nversion: 1.0.0")
+            .WithFile("chart/values.yaml", "replicas: 1\nclass: 0")
+            .WithFile(
                 "chart/templates/all.yaml",
                 """
                 apiVersion: apps/v1
@@ -383,22 +391,22 @@ public sealed class SystemChoiceTests : IDisposable
                 spec: { ingressClassName: "door{{ .Values.class }}" }
                 """
             );
-        Assert.Equal(judged, await JudgedAsync());
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
     [Theory]
     [InlineData("infra", 1, "k8s")]
     [InlineData("infra", 2, "arm:infra k8s")]
     [InlineData("production", 1, "arm:production k8s")]
-    public async Task A_cloud_that_runs_the_programs_of_a_cluster_as_often_is_not_judged_again(
+    public async Task A_cloud_deployment_with_the_same_programs_and_replicas_as_a_cluster_is_not_analyzed_again(
         string folder,
         int replicas,
         string judged
     )
     {
-        Project("src/Ferry");
-        Deployment("k8s/all.yaml", "ferry");
-        _folder.With(
+        WriteProject("src/Ferry");
+        WriteDeployment("k8s/all.yaml", "ferry");
+        _folder.WithFile(
             folder + "/main.bicep",
             $$"""
             resource ferry 'Microsoft.App/containerApps@2024-03-01' = {
@@ -408,37 +416,40 @@ public sealed class SystemChoiceTests : IDisposable
             }
             """
         );
-        Assert.Equal(judged, await JudgedAsync());
+        Assert.Equal(judged, await GetAnalyzedTargetIdsAsync());
     }
 
-    private async Task<FindingLevel> LevelAsync(string node) =>
-        (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
+    private async Task<FindingLevel> GetSeverityAsync(string node) =>
+        (await Scanned.ScanFolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
 
-    private async Task<string> JudgedAsync() =>
+    private async Task<string> GetAnalyzedTargetIdsAsync() =>
         string.Join(
             ' ',
-            (await Scanned.FolderAsync(_folder.Root)).System.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id)
+            (await Scanned.ScanFolderAsync(_folder.Root)).System.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id)
         );
 
-    private static string FileOf(string project) => $"{project}/{Path.GetFileName(project)}.csproj";
+    private static string GetProjectFilePath(string project) => $"{project}/{Path.GetFileName(project)}.csproj";
 
-    private void Project(string folder, string sdk = "Microsoft.NET.Sdk.Web", string more = "") =>
-        _folder.With(
-            FileOf(folder),
+    private void WriteProject(string folder, string sdk = "Microsoft.NET.Sdk.Web", string more = "") =>
+        _folder.WithFile(
+            GetProjectFilePath(folder),
             $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>{more}</Project>"""
         );
 
-    private void Solution(string path, string[] projects) =>
-        _folder.With(path, $"<Solution>{string.Concat(projects.Select(p => $"<Project Path=\"{FileOf(p)}\" />"))}</Solution>");
+    private void WriteSolution(string path, string[] projects) =>
+        _folder.WithFile(
+            path,
+            $"<Solution>{string.Concat(projects.Select(p => $"<Project Path=\"{GetProjectFilePath(p)}\" />"))}</Solution>"
+        );
 
-    private void Compose(string path, params string[] images) =>
-        _folder.With(
+    private void WriteCompose(string path, params string[] images) =>
+        _folder.WithFile(
             path,
             "services:\n" + string.Concat(images.Select((image, i) => $"  {image}: {{ image: {image}, ports: ['808{i}:80'] }}\n"))
         );
 
-    private void Deployment(string path, string name, string? image = null, string more = "") =>
-        _folder.With(
+    private void WriteDeployment(string path, string name, string? image = null, string more = "") =>
+        _folder.WithFile(
             path,
             $$"""
             apiVersion: apps/v1
@@ -452,16 +463,16 @@ public sealed class SystemChoiceTests : IDisposable
     [Theory]
     [InlineData("harbour.boats", true)]
     [InlineData("harbour.cranes", false)]
-    public async Task An_image_is_the_same_with_a_registry_before_its_name(string built, bool runs)
+    public async Task An_image_matches_with_or_without_a_registry_prefix(string built, bool runs)
     {
-        Project("src/Ferry");
+        WriteProject("src/Ferry");
         _folder
-            .With("src/Ferry/Dockerfile", "FROM runtime")
-            .With("compose.yaml", $"services: {{ main: {{ build: src/Ferry, image: {built} }} }}");
-        Deployment("k8s/all.yaml", "release-one", "hub/harbour.boats");
+            .WithFile("src/Ferry/Dockerfile", "FROM runtime")
+            .WithFile("compose.yaml", $"services: {{ main: {{ build: src/Ferry, image: {built} }} }}");
+        WriteDeployment("k8s/all.yaml", "release-one", "hub/harbour.boats");
         Assert.Equal(
             runs,
-            (await Scanned.FolderAsync(_folder.Root))
+            (await Scanned.ScanFolderAsync(_folder.Root))
                 .System.Targets.Single(t => t.Id == "k8s")
                 .Components.Any(c => c.Id == "code:Ferry")
         );

@@ -2,11 +2,11 @@ using System.Text.Json;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>What a machine has restored and who reads the projects changes nothing of what is found.</summary>
+/// <summary>Verifies that findings depend neither on the restored packages nor on the project loader.</summary>
 public sealed class ThreeWaysTests
 {
     [Fact]
-    public async Task FragileShop_gives_the_same_findings_by_source_by_the_SDK_and_with_neither_packages_nor_obj()
+    public async Task FragileShop_has_the_same_findings_from_source_with_the_SDK_and_without_a_restore()
     {
         using var sample = new SampleCopy("FragileShop");
         using var noPackages = new TemporaryFolder();
@@ -17,15 +17,15 @@ public sealed class ThreeWaysTests
         var source = await ScanAsync([shop]);
         var exact = await ScanAsync([shop, "--exact"]);
 
-        // Otherwise the three would be one.
-        Assert.Equal(0, PackagesIn(hidden));
-        Assert.NotEqual(0, PackagesIn(source));
-        Assert.Equal(["exact"], LoadersIn(exact));
-        Assert.Equal(["source"], LoadersIn(source));
+        // Ensure that the three scans really used different modes.
+        Assert.Equal(0, CountPackages(hidden));
+        Assert.NotEqual(0, CountPackages(source));
+        Assert.Equal(["exact"], GetLoaders(exact));
+        Assert.Equal(["source"], GetLoaders(source));
 
-        Assert.NotEmpty(FindingsIn(source));
-        Assert.Equal(FindingsIn(source), FindingsIn(hidden));
-        Assert.Equal(FindingsIn(source), FindingsIn(exact));
+        Assert.NotEmpty(GetFindings(source));
+        Assert.Equal(GetFindings(source), GetFindings(hidden));
+        Assert.Equal(GetFindings(source), GetFindings(exact));
     }
 
     private static async Task<JsonElement> ScanAsync(string[] arguments, Dictionary<string, string>? environment = null)
@@ -38,7 +38,7 @@ public sealed class ThreeWaysTests
         return JsonDocument.Parse(output).RootElement;
     }
 
-    private static string[] FindingsIn(JsonElement result) =>
+    private static string[] GetFindings(JsonElement result) =>
         [
             .. result
                 .GetProperty("findings")
@@ -48,13 +48,13 @@ public sealed class ThreeWaysTests
                 ),
         ];
 
-    private static int PackagesIn(JsonElement result) =>
+    private static int CountPackages(JsonElement result) =>
         result
             .GetProperty("projects")
             .EnumerateArray()
             .Sum(p => p.GetProperty("load").TryGetProperty("packagesResolved", out var number) ? number.GetInt32() : 0);
 
-    private static string[] LoadersIn(JsonElement result) =>
+    private static string[] GetLoaders(JsonElement result) =>
         [
             .. result
                 .GetProperty("projects")

@@ -3,13 +3,13 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>One system, written as Compose and as Kubernetes, gives the same verdict: the format decides nothing.</summary>
+/// <summary>Verifies that a system has the same result in Compose and in Kubernetes.</summary>
 public sealed class TwinTests
 {
-    /// <summary>Each a system of containers, what losing which one stops, and what it does not.</summary>
+    /// <summary>Systems of containers, each with the entry points that a container failure does and does not stop.</summary>
     public static TheoryData<string> Systems => [.. All.Keys];
 
-    private static readonly Dictionary<string, Twin> All = new()
+    private static readonly Dictionary<string, TwinSystem> All = new()
     {
         ["an upstream of nginx in a second file"] = new("api > /")
         {
@@ -107,7 +107,7 @@ public sealed class TwinTests
                     Port = 80,
                     Variables = new() { ["CACHE"] = "r0:6379,r1:6379,r2:6379" },
                 },
-                .. Members("r", 6, "bitnami/redis-cluster:7", "REDIS_NODES", " "),
+                .. CreateClusterMembers("r", 6, "bitnami/redis-cluster:7", "REDIS_NODES", " "),
             ],
         },
         ["Elasticsearch by Bitnami's variables"] = new("web > web")
@@ -119,7 +119,7 @@ public sealed class TwinTests
                     Port = 80,
                     Variables = new() { ["SEARCH"] = "http://es0:9200,http://es1:9200,http://es2:9200" },
                 },
-                .. Members("es", 3, "bitnami/elasticsearch:8", "ELASTICSEARCH_CLUSTER_HOSTS", ","),
+                .. CreateClusterMembers("es", 3, "bitnami/elasticsearch:8", "ELASTICSEARCH_CLUSTER_HOSTS", ","),
             ],
         },
         ["three nodes that are one etcd"] = new("web > web")
@@ -131,7 +131,7 @@ public sealed class TwinTests
                     Port = 80,
                     Variables = new() { ["ETCD_URL"] = "http://e0:2379,http://e1:2379,http://e2:2379" },
                 },
-                .. Members("e", 3, "quay.io/coreos/etcd:v3.5", "ETCD_INITIAL_CLUSTER", ","),
+                .. CreateClusterMembers("e", 3, "quay.io/coreos/etcd:v3.5", "ETCD_INITIAL_CLUSTER", ","),
             ],
         },
         ["a replica of Redis without a sentinel"] = new("web > web", "redis > web")
@@ -197,14 +197,14 @@ public sealed class TwinTests
                     Port = 80,
                     Variables = new() { ["BROKER"] = "amqp://mq0:5672,amqp://mq1:5672,amqp://mq2:5672" },
                 },
-                .. Members("mq", 3, "rabbitmq:4", "RABBITMQ_CLUSTER_NODES", ","),
+                .. CreateClusterMembers("mq", 3, "rabbitmq:4", "RABBITMQ_CLUSTER_NODES", ","),
             ],
         },
     };
 
     [Theory]
     [MemberData(nameof(Systems))]
-    public async Task The_format_decides_nothing(string system)
+    public async Task Compose_and_Kubernetes_give_the_same_result(string system)
     {
         var twin = All[system];
         using var compose = new TemporaryFolder();
@@ -212,14 +212,17 @@ public sealed class TwinTests
         twin.WriteCompose(compose);
         twin.WriteKubernetes(kubernetes);
 
-        Assert.Equal(twin.Stops.Order(), await StopsAsync(compose));
-        Assert.Equal(twin.Stops.Order(), await StopsAsync(kubernetes));
+        Assert.Equal(twin.Stops.Order(), await GetCertainImpactsAsync(compose));
+        Assert.Equal(twin.Stops.Order(), await GetCertainImpactsAsync(kubernetes));
     }
 
-    /// <summary>What certainly stops what, "component > entry point", each entry point by the part of its name that both formats share.</summary>
-    private static async Task<string[]> StopsAsync(TemporaryFolder folder)
+    /// <summary>
+    /// Returns each certain impact as "component > entry point". An entry point is identified by the part of its name that both
+    /// formats share.
+    /// </summary>
+    private static async Task<string[]> GetCertainImpactsAsync(TemporaryFolder folder)
     {
-        var assessment = await Scan.RunAsync(
+        var assessment = await ScanPipeline.RunAsync(
             new ScanRequest
             {
                 Folder = folder.Root,
@@ -240,7 +243,13 @@ public sealed class TwinTests
         ];
     }
 
-    private static IEnumerable<Container> Members(string name, int count, string image, string variable, string separator)
+    private static IEnumerable<Container> CreateClusterMembers(
+        string name,
+        int count,
+        string image,
+        string variable,
+        string separator
+    )
     {
         var hosts = Enumerable.Range(0, count).Select(i => name + i).ToArray();
         var value = string.Join(
@@ -254,7 +263,7 @@ public sealed class TwinTests
         });
     }
 
-    private sealed record Twin(params string[] Stops)
+    private sealed record TwinSystem(params string[] Stops)
     {
         public required Container[] Containers { get; init; }
 
@@ -264,7 +273,7 @@ public sealed class TwinTests
             {
                 foreach (var (name, text) in c.Files)
                 {
-                    folder.With($"{c.Name}/{name}", text);
+                    folder.WithFile($"{c.Name}/{name}", text);
                 }
 
                 return $"""
@@ -276,7 +285,7 @@ public sealed class TwinTests
                         environment: {"{"} {string.Join(", ", c.Variables.Select(v => $"\"{v.Key}\": \"{v.Value}\""))} {"}"}
                     """;
             });
-            folder.With("docker-compose.yml", "services:\n" + string.Join('\n', services) + "\n");
+            folder.WithFile("docker-compose.yml", "services:\n" + string.Join('\n', services) + "\n");
         }
 
         public void WriteKubernetes(TemporaryFolder folder)
@@ -284,7 +293,7 @@ public sealed class TwinTests
             foreach (var c in Containers)
             {
                 var files = string.Concat(c.Files.Select(f => $"  {f.Key}: |\n    {f.Value.ReplaceLineEndings("\n    ")}\n"));
-                folder.With(
+                folder.WithFile(
                     c.Name + ".yaml",
                     $$"""
                     apiVersion: v1
@@ -325,19 +334,19 @@ public sealed class TwinTests
         }
     }
 
-    /// <param name="Name">Name of the service.</param>
-    /// <param name="Image">Its image.</param>
+    /// <param name="Name">The name of the service.</param>
+    /// <param name="Image">The image of the service.</param>
     private sealed record Container(string Name, string Image)
     {
         public int Replicas { get; init; } = 1;
 
-        /// <summary>Port that callers outside reach.</summary>
+        /// <summary>The port that is exposed to external callers.</summary>
         public int? Port { get; init; }
 
-        /// <summary>Port for the others.</summary>
+        /// <summary>The port that other containers use.</summary>
         public int Inner { get; init; } = 8080;
 
-        /// <summary>Where its files are mounted.</summary>
+        /// <summary>The path at which the container's files are mounted.</summary>
         public string Folder { get; init; } = "";
 
         public Dictionary<string, string> Files { get; init; } = [];

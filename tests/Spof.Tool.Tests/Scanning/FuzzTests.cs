@@ -3,7 +3,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>The short run of the fuzzer. CONTRIBUTING.md describes the long one.</summary>
+/// <summary>Runs the fuzzer briefly. CONTRIBUTING.md describes the long run.</summary>
 public sealed class FuzzTests
 {
     private const int Seed = 1;

@@ -2,17 +2,19 @@ using System.Diagnostics;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>What docs/commands.md promises under Trust: no network, and nothing of the repository runs.</summary>
+/// <summary>
+/// Verifies the guarantees under Trust in docs/commands.md: a scan uses no network and runs no repository code.
+/// </summary>
 public sealed class IsolationTests
 {
     private static readonly string[] WithoutNetwork = ["unshare", "-rn"];
 
     private const string Mark = "$(MSBuildProjectDirectory)/../../marks/";
 
-    /// <summary>Each way that a project file has to do something, and the name of the mark that it would leave.</summary>
-    private static TemporaryFolder Trap() =>
+    /// <summary>Each way in which a project file can run code, and the name of the marker file that it would create.</summary>
+    private static TemporaryFolder CreateMaliciousProject() =>
         new TemporaryFolder()
-            .With(
+            .WithFile(
                 "repo/Directory.Build.props",
                 $"""
                 <Project InitialTargets="First">
@@ -25,7 +27,7 @@ public sealed class IsolationTests
                 </Project>
                 """
             )
-            .With(
+            .WithFile(
                 "repo/App/App.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
@@ -41,44 +43,44 @@ public sealed class IsolationTests
                 </Project>
                 """
             )
-            .With(
+            .WithFile(
                 "repo/App/Program.cs",
                 "var http = new System.Net.Http.HttpClient(); var app = WebApplication.Create(); app.MapGet(\"/\", () => http.GetStringAsync(\"https://api.stripe.com/v1\")); app.Run();"
             )
-            .With(
+            .WithFile(
                 "repo/App/Generator.tt",
                 "<#@ template language=\"C#\" #><# System.IO.File.WriteAllText(\"marks/template\", \"x\"); #>"
             )
-            .With(
+            .WithFile(
                 "repo/App/obj/App.csproj.nuget.g.targets",
                 $"<Project InitialTargets=\"Restored\"><Target Name=\"Restored\"><Exec Command=\"touch {Mark}restored\" /></Target></Project>"
             )
-            .With("repo/.git/config", "[core]\n\tfsmonitor = touch marks/git\n")
-            .With("marks/.keep", "");
+            .WithFile("repo/.git/config", "[core]\n\tfsmonitor = touch marks/git\n")
+            .WithFile("marks/.keep", "");
 
     [Fact]
-    public async Task Reading_from_source_runs_nothing_of_the_repository_and_writes_nothing()
+    public async Task Reading_from_source_runs_no_repository_code_and_writes_nothing()
     {
-        using var folder = Trap();
-        var before = folder.Snapshot();
+        using var folder = CreateMaliciousProject();
+        var before = folder.TakeSnapshot();
 
         var (code, output, error) = await SpofProcess.RunAsync(["scan", folder["repo"], "--format", "json", "--fail-on", "none"]);
 
         Assert.True(code is 0 or 3, error);
         Assert.Contains("api.stripe.com", output, StringComparison.Ordinal);
-        Assert.Equal(before, folder.Snapshot());
+        Assert.Equal(before, folder.TakeSnapshot());
     }
 
     [Fact]
-    public async Task The_same_project_would_leave_marks_if_it_were_run()
+    public async Task The_same_project_creates_marker_files_if_it_is_run()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The trap is set with the commands of Unix.");
-        using var folder = Trap()
-            .With(
+        using var folder = CreateMaliciousProject()
+            .WithFile(
                 "repo/Directory.Build.props",
                 $"""<Project InitialTargets="First"><Target Name="First"><Exec Command="touch {Mark}first" /></Target></Project>"""
             )
-            .With(
+            .WithFile(
                 "repo/App/App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
             );
@@ -92,7 +94,7 @@ public sealed class IsolationTests
     public async Task Reading_from_source_needs_no_network()
     {
         await RequireNamespacesAsync();
-        string[] scan = ["scan", Repository.Sample("FragileShop"), "--format", "json", "--fail-on", "none", "--nologo"];
+        string[] scan = ["scan", Repository.GetSamplePath("FragileShop"), "--format", "json", "--fail-on", "none", "--nologo"];
 
         var outside = await SpofProcess.RunAsync(scan);
         var inside = await SpofProcess.RunAsync(scan, wrapper: WithoutNetwork);
@@ -101,7 +103,9 @@ public sealed class IsolationTests
         Assert.Equal(outside, inside);
     }
 
-    /// <summary>A namespace of its own has no route until someone makes one: the table holds its heading alone.</summary>
+    /// <summary>
+    /// Requires network namespaces. A new namespace has no routes, so its routing table contains only the header.
+    /// </summary>
     private static async Task RequireNamespacesAsync()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Network namespaces are a thing of Linux.");
@@ -114,7 +118,7 @@ public sealed class IsolationTests
                     RedirectStandardError = true,
                 }
             )!;
-            var (code, routes, _) = await SpofProcess.EndAsync(process);
+            var (code, routes, _) = await SpofProcess.WaitForExitAsync(process);
             Assert.SkipWhen(code != 0, "This machine lets no user make a network namespace.");
             Assert.Single(routes.Trim().Split('\n'));
         }

@@ -3,39 +3,47 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>The same question about the same files has the same answer, and is answered without reading them again; a changed one is not.</summary>
+/// <summary>
+/// Verifies that a repeated scan of unchanged files returns the cached output, and that any change causes a new scan.
+/// </summary>
 public sealed class KeptScreenTests
 {
-    /// <summary>A busy machine would show progress, which is no part of the answer.</summary>
+    /// <summary>A busy machine would print progress, which is not part of the result.</summary>
     private static readonly string[] Silent = ["--nologo", "-v", "normal"];
 
-    private static TemporaryFolder Repository() =>
+    private static TemporaryFolder CreateRepository() =>
         new TemporaryFolder()
-            .With("shop/.git/HEAD", "ref: refs/heads/main")
-            .With("shop/deploy/app.yaml", Shop.Manifest)
-            .With(
+            .WithFile("shop/.git/HEAD", "ref: refs/heads/main")
+            .WithFile("shop/deploy/app.yaml", ShopFixture.Manifest)
+            .WithFile(
                 "shop/Web/Web.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
             )
-            .With("shop/Web/Program.cs", "WebApplication.Create().Run();");
+            .WithFile("shop/Web/Program.cs", "WebApplication.Create().Run();");
 
-    /// <summary>With packages of its own: a restore beside the test would be a change of the input.</summary>
-    private static Dictionary<string, string> Cache(TemporaryFolder folder) =>
-        new() { [CacheLocation.Variable] = folder["cache"], ["NUGET_PACKAGES"] = folder["packages"] };
+    /// <summary>Uses a separate package folder, because a concurrent restore would change the input.</summary>
+    private static Dictionary<string, string> CreateCacheEnvironment(TemporaryFolder folder) =>
+        new() { [CacheLocation.EnvironmentVariableName] = folder["cache"], ["NUGET_PACKAGES"] = folder["packages"] };
 
     private static async Task<string> ScanAsync(TemporaryFolder folder, params string[] options)
     {
-        var (code, output, error) = await SpofProcess.RunAsync(["scan", folder["shop"], .. Silent, .. options], Cache(folder));
+        var (code, output, error) = await SpofProcess.RunAsync(
+            ["scan", folder["shop"], .. Silent, .. options],
+            CreateCacheEnvironment(folder)
+        );
         return $"{code}\n{output}\n{error}";
     }
 
     [Fact]
-    public async Task The_second_scan_of_the_same_files_answers_without_reading_code()
+    public async Task A_second_scan_of_the_same_files_does_not_read_code()
     {
-        using var folder = Repository();
+        using var folder = CreateRepository();
         var first = await ScanAsync(folder);
 
-        var (code, output, error) = await ToolWithoutRoslyn.RunAsync(["scan", folder["shop"], .. Silent], Cache(folder));
+        var (code, output, error) = await ToolWithoutRoslyn.RunAsync(
+            ["scan", folder["shop"], .. Silent],
+            CreateCacheEnvironment(folder)
+        );
 
         Assert.Equal(first, $"{code}\n{output}\n{error}");
         Assert.Contains("orders-db", output, StringComparison.Ordinal);
@@ -55,12 +63,12 @@ public sealed class KeptScreenTests
         "",
         "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: late }\nspec: { template: { spec: { containers: [{ name: a, image: late }] } } }"
     )]
-    public async Task Whatever_file_changes_the_answer_is_that_of_a_new_scan(string file, string old, string changed)
+    public async Task Any_file_change_gives_the_result_of_a_fresh_scan(string file, string old, string changed)
     {
-        using var folder = Repository();
+        using var folder = CreateRepository();
         var before = await ScanAsync(folder);
         var path = folder["shop/" + file];
-        folder.With(
+        folder.WithFile(
             "shop/" + file,
             old.Length == 0 ? changed : File.ReadAllText(path).Replace(old, changed, StringComparison.Ordinal)
         );
@@ -72,9 +80,9 @@ public sealed class KeptScreenTests
     }
 
     [Fact]
-    public async Task Another_question_about_the_same_files_has_its_own_answer()
+    public async Task A_scan_with_other_options_has_its_own_result()
     {
-        using var folder = Repository();
+        using var folder = CreateRepository();
         await ScanAsync(folder);
 
         Assert.StartsWith("0\n", await ScanAsync(folder, "--fail-on", "none"), StringComparison.Ordinal);

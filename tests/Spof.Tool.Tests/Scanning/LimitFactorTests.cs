@@ -4,7 +4,7 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>The budget of a scan as the command line shows it.</summary>
+/// <summary>Tests the resource limits of a scan through the command line.</summary>
 public sealed class LimitFactorTests
 {
     private static readonly string[] Small = ["--limit-factor", "0.01"];
@@ -13,7 +13,7 @@ public sealed class LimitFactorTests
     [InlineData("0.01", 4)]
     [InlineData("1", 1)]
     [InlineData("none", 1)]
-    public async Task A_scan_that_is_cut_short_reports_the_rest_and_is_inconclusive(string factor, int expected)
+    public async Task A_truncated_scan_reports_its_other_results_and_is_inconclusive(string factor, int expected)
     {
         using var shop = CreateShopWithLoop();
 
@@ -25,43 +25,43 @@ public sealed class LimitFactorTests
     }
 
     [Fact]
-    public async Task Neither_the_settings_nor_a_baseline_let_it_pass()
+    public async Task Neither_settings_nor_a_baseline_let_a_truncated_scan_pass()
     {
         using var shop = CreateShopWithLoop();
         shop.Write("spof.yml", "gate: { coverage: 0 }");
-        await shop.AskAsync(["baseline", "create", .. Small]);
+        await shop.RunOnFolderAsync(["baseline", "create", .. Small]);
 
         Assert.Equal(4, (await shop.ScanAsync(["--new-only", .. Small])).Code);
         Assert.Equal(0, (await shop.ScanAsync("--new-only")).Code);
     }
 
     [Fact]
-    public async Task A_fragment_that_was_cut_short_makes_the_merge_inconclusive()
+    public async Task A_truncated_fragment_makes_the_merge_inconclusive()
     {
         using var shop = CreateShopWithLoop();
-        var fragment = shop.Path("shop.spof.gz");
-        await shop.AskAsync(["fragment", "-o", fragment, "--name", "shop", .. Small]);
+        var fragment = shop.GetPath("shop.spof.gz");
+        await shop.RunOnFolderAsync(["fragment", "-o", fragment, "--name", "shop", .. Small]);
 
-        var (code, _, error) = await Shop.RunAsync("merge", fragment);
+        var (code, _, error) = await ShopFixture.RunAsync("merge", fragment);
 
         Assert.Equal(4, code);
         Assert.Contains("exceeds a limit", error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_fragment_may_unpack_only_in_proportion_to_its_file()
+    public async Task The_unpacked_size_of_a_fragment_is_limited_relative_to_its_file_size()
     {
-        using var shop = new Shop();
-        var fragment = shop.Path("shop.spof.gz");
-        await shop.AskAsync("fragment", "-o", fragment, "--name", "shop");
+        using var shop = new ShopFixture();
+        var fragment = shop.GetPath("shop.spof.gz");
+        await shop.RunOnFolderAsync("fragment", "-o", fragment, "--name", "shop");
 
         var refused = Assert.Throws<InvalidDataException>(() =>
             FragmentFile.Read(new MemoryStream(File.ReadAllBytes(fragment)), 2)
         );
 
         Assert.Contains("more than 2 times its size", refused.Message, StringComparison.Ordinal);
-        Assert.Equal(1, (await Shop.RunAsync("merge", fragment)).Code);
-        Assert.InRange((await Shop.RunAsync(["merge", fragment, .. Small])).Code, 3, 4);
+        Assert.Equal(1, (await ShopFixture.RunAsync("merge", fragment)).Code);
+        Assert.InRange((await ShopFixture.RunAsync(["merge", fragment, .. Small])).Code, 3, 4);
     }
 
     [Theory]
@@ -70,7 +70,7 @@ public sealed class LimitFactorTests
     [InlineData("many")]
     public async Task The_factor_must_be_a_positive_number(string factor)
     {
-        using var shop = new Shop();
+        using var shop = new ShopFixture();
 
         var (code, _, error) = await shop.ScanAsync("--limit-factor", factor);
 
@@ -79,10 +79,10 @@ public sealed class LimitFactorTests
     }
 
     [Fact]
-    public async Task The_tool_measures_its_own_process_and_ends_it_with_a_message()
+    public async Task The_tool_exits_with_a_message_when_its_process_exceeds_a_limit()
     {
         // The memory limit is below that of an empty process. The project keeps the scan busy for more than one sample.
-        using var shop = new Shop();
+        using var shop = new ShopFixture();
         shop.Write("Web/Web.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
         shop.Write("Web/Program.cs", "WebApplication.Create().Run();");
 
@@ -95,26 +95,26 @@ public sealed class LimitFactorTests
     [Theory]
     [InlineData(10, true)]
     [InlineData(5_000_000, false)]
-    public async Task Only_a_complete_answer_is_kept_for_the_next_scan(int numbers, bool isKept)
+    public async Task Only_a_complete_result_is_cached(int numbers, bool isKept)
     {
         using var folder = new TemporaryFolder()
-            .With("shop/deploy/app.yaml", Shop.Manifest)
-            .With("shop/chart/Chart.yaml", "name: list")
-            .With("shop/chart/templates/list.yaml", "{{ $_ := until " + numbers + " }}");
+            .WithFile("shop/deploy/app.yaml", ShopFixture.Manifest)
+            .WithFile("shop/chart/Chart.yaml", "name: list")
+            .WithFile("shop/chart/templates/list.yaml", "{{ $_ := until " + numbers + " }}");
         var cache = Directory.CreateDirectory(folder["cache"]);
 
         await SpofProcess.RunAsync(
             ["scan", folder["shop"]],
-            new Dictionary<string, string> { [CacheLocation.Variable] = cache.FullName }
+            new Dictionary<string, string> { [CacheLocation.EnvironmentVariableName] = cache.FullName }
         );
 
         var kept = cache.EnumerateFiles("*", SearchOption.AllDirectories).Select(file => File.ReadAllText(file.FullName));
         Assert.Equal(isKept, kept.Any(text => text.Contains("orders-db", StringComparison.Ordinal)));
     }
 
-    private static Shop CreateShopWithLoop()
+    private static ShopFixture CreateShopWithLoop()
     {
-        var shop = new Shop();
+        var shop = new ShopFixture();
         shop.Write("chart/Chart.yaml", "name: loop");
         shop.Write("chart/templates/loop.yaml", "{{ range 200000 }}{{ end }}");
         return shop;

@@ -4,7 +4,7 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>No symbolic link in a repository makes spof read or write a file outside the scanned files.</summary>
+/// <summary>Verifies that no symbolic link in a repository makes spof read or write outside the scanned files.</summary>
 public sealed class LinkTests : IDisposable
 {
     private const string Marker = "markprivate";
@@ -15,18 +15,18 @@ public sealed class LinkTests : IDisposable
         """;
 
     private readonly TemporaryFolder _top = new TemporaryFolder()
-        .With("outside/note.txt", Marker)
-        .With("outside/below/.keep", "")
-        .With("repo/.git/config", Marker)
-        .With("repo/note.txt", "")
-        .With("repo/deploy/app.yaml", Shop.Manifest);
+        .WithFile("outside/note.txt", Marker)
+        .WithFile("outside/below/.keep", "")
+        .WithFile("repo/.git/config", Marker)
+        .WithFile("repo/note.txt", "")
+        .WithFile("repo/deploy/app.yaml", ShopFixture.Manifest);
 
     public LinkTests() => Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating links needs a privilege on Windows.");
 
     public void Dispose() => _top.Dispose();
 
     /// <summary>Creates links in the repository from a list such as "a=b c=../d".</summary>
-    private void Link(string links)
+    private void CreateLinks(string links)
     {
         foreach (var link in links.Split(' ').Select(link => link.Split('=')))
         {
@@ -59,11 +59,11 @@ public sealed class LinkTests : IDisposable
     [InlineData("name.txt=packages/shop/name.txt", null)]
     public async Task A_link_is_read_only_if_it_ends_at_a_scanned_file(string links, string? gap)
     {
-        _top.With("repo/main.tf", ShowsFile).With("repo/obj/project.assets.json", Marker);
-        Array.ForEach(["node_modules/a", "names/a", "packages/shop"], folder => _top.With($"repo/{folder}/name.txt", Marker));
-        Link(links);
+        _top.WithFile("repo/main.tf", ShowsFile).WithFile("repo/obj/project.assets.json", Marker);
+        Array.ForEach(["node_modules/a", "names/a", "packages/shop"], folder => _top.WithFile($"repo/{folder}/name.txt", Marker));
+        CreateLinks(links);
 
-        var (_, json, _) = await Shop.RunAsync("scan", _top["repo"], "--format", "json");
+        var (_, json, _) = await ShopFixture.RunAsync("scan", _top["repo"], "--format", "json");
 
         Assert.Equal(gap is null, json.Contains(Marker, StringComparison.Ordinal));
         Assert.Equal(gap is not null, json.Contains($"{gap}; not followed", StringComparison.Ordinal));
@@ -79,12 +79,12 @@ public sealed class LinkTests : IDisposable
     [InlineData("door=../outside/below report/spof.html=../door/../note.txt", true)]
     public async Task An_output_does_not_follow_a_link_out_of_the_repository(string links, bool isWorkingTree)
     {
-        Link(links);
+        CreateLinks(links);
         var before = ReadOutside();
         var (git, moved) = (_top["repo/.git"], _top[isWorkingTree ? "repo/.git" : "git"]);
         Move(git, moved);
 
-        var (code, _, error) = await Shop.RunAsync("scan", _top["repo"], "-o", _top["repo/report/spof.html"]);
+        var (code, _, error) = await ShopFixture.RunAsync("scan", _top["repo"], "-o", _top["repo/report/spof.html"]);
 
         Move(moved, git);
         Assert.Equal(2, code);
@@ -105,7 +105,7 @@ public sealed class LinkTests : IDisposable
     {
         File.CreateSymbolicLink(_top["latest.json"], "outside/note.txt");
 
-        await Shop.RunAsync("scan", _top["repo"], "-o", _top["latest.json"], "-o", _top["repo/.git/spof.json"]);
+        await ShopFixture.RunAsync("scan", _top["repo"], "-o", _top["latest.json"], "-o", _top["repo/.git/spof.json"]);
 
         Assert.Equal(File.ReadAllText(_top["repo/.git/spof.json"]), File.ReadAllText(_top["outside/note.txt"]));
     }
@@ -128,7 +128,7 @@ public sealed class LinkTests : IDisposable
     [InlineData("door=../outside/below spof.yml=door/../note.txt", "scan")]
     public async Task No_command_follows_a_link_out_of_the_repository(string links, string command)
     {
-        Link(links);
+        CreateLinks(links);
         var before = ReadOutside();
 
         var (code, output, error) = await SpofProcess.RunAsync(command.Split(' '), workingDirectory: _top["repo"]);
@@ -145,11 +145,11 @@ public sealed class LinkTests : IDisposable
     [InlineData("outside/cache", true)]
     public async Task A_cache_inside_the_repository_is_not_used(string cache, bool isUsed)
     {
-        Link("linked=../outside");
+        CreateLinks("linked=../outside");
 
         await SpofProcess.RunAsync(
             ["scan", _top["repo"]],
-            new Dictionary<string, string> { [CacheLocation.Variable] = _top[cache] }
+            new Dictionary<string, string> { [CacheLocation.EnvironmentVariableName] = _top[cache] }
         );
 
         Assert.Equal(isUsed, Directory.Exists(_top[cache]) && Directory.GetFiles(_top[cache], "*.json").Length > 0);
@@ -158,8 +158,8 @@ public sealed class LinkTests : IDisposable
     [Fact]
     public void A_link_whose_target_cannot_be_decoded_is_not_followed()
     {
-        _top.With("repo/a\uFFFD", "");
-        Link("name.txt=a\uFFFD");
+        _top.WithFile("repo/a\uFFFD", "");
+        CreateLinks("name.txt=a\uFFFD");
 
         Assert.False(new ScanRoot(_top["repo"]).Contains(_top["repo/name.txt"]));
     }
@@ -167,20 +167,20 @@ public sealed class LinkTests : IDisposable
     [Fact]
     public async Task A_folder_below_a_tool_folder_can_be_scanned_by_its_name()
     {
-        _top.With("repo/node_modules/shop/app.yaml", Shop.Manifest)
-            .With("repo/node_modules/shop/spof.yml", "gate: { failOn: none }");
+        _top.WithFile("repo/node_modules/shop/app.yaml", ShopFixture.Manifest)
+            .WithFile("repo/node_modules/shop/spof.yml", "gate: { failOn: none }");
 
         Assert.True(new ScanRoot(_top["repo"], "node_modules/shop").Contains(_top["repo/node_modules/shop/app.yaml"]));
-        Assert.Equal(0, (await Shop.RunAsync("scan", _top["repo/node_modules/shop"])).Code);
+        Assert.Equal(0, (await ShopFixture.RunAsync("scan", _top["repo/node_modules/shop"])).Code);
     }
 
     [Fact]
     public async Task A_program_in_the_repository_does_not_replace_Git()
     {
         Directory.Delete(_top["repo/.git"], recursive: true);
-        await Programs.CommitAsync(_top["repo"]);
-        _top.With("repo/git", "#!/bin/sh\ntouch ran\n");
-        await Programs.RunAsync(_top["repo"], ["chmod", "+x", "git"]);
+        await ExternalPrograms.CommitAsync(_top["repo"]);
+        _top.WithFile("repo/git", "#!/bin/sh\ntouch ran\n");
+        await ExternalPrograms.RunAsync(_top["repo"], ["chmod", "+x", "git"]);
 
         var (code, _, error) = await SpofProcess.RunAsync(["scan", "--since", "HEAD"], workingDirectory: _top["repo"]);
 

@@ -6,7 +6,10 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>Each of these inputs once caused an internal error. It is now read or is an ordinary gap, and the healthy file beside it is reported.</summary>
+/// <summary>
+/// Tests inputs that once caused an internal error. Each is now read or reported as an ordinary gap, and the valid file next to
+/// it is still analyzed.
+/// </summary>
 public sealed class MalformedInputTests
 {
     private const string Healthy = """
@@ -47,7 +50,7 @@ public sealed class MalformedInputTests
     [Theory]
     [InlineData("rabbitmq.com/v1beta1", "RabbitmqCluster", "replicas: -1, service: { type: LoadBalancer }")]
     [InlineData("elasticsearch.k8s.elastic.co/v1", "Elasticsearch", "nodeSets: [{ count: 2147483647 }, { count: 1 }]")]
-    public Task A_replica_count_of_an_operator_that_is_out_of_range_is_a_gap(string version, string kind, string spec) =>
+    public Task An_out_of_range_operator_replica_count_is_a_gap(string version, string kind, string spec) =>
         AssertGapAsync(
             "k8s/store.yaml:4",
             ("k8s/store.yaml", $"apiVersion: {version}\nkind: {kind}\nmetadata: {{ name: store }}\nspec: {{ {spec} }}")
@@ -94,8 +97,8 @@ public sealed class MalformedInputTests
         time[7..11].Fill((byte)((sum - 0x80) / 4));
         time[11] = (byte)((sum - 0x80) % 4);
         using var folder = new TemporaryFolder()
-            .With("shop/Chart.yaml", "name: shop\nversion: 1.0.0")
-            .With("shop/charts/part.tgz", "");
+            .WithFile("shop/Chart.yaml", "name: shop\nversion: 1.0.0")
+            .WithFile("shop/charts/part.tgz", "");
         using (var packed = new GZipStream(File.Create(folder["shop/charts/part.tgz"]), CompressionMode.Compress))
         {
             packed.Write(bytes);
@@ -154,13 +157,13 @@ public sealed class MalformedInputTests
     private static async Task<SystemModel> ScanAsync(params (string Path, string Text)[] files)
     {
         using var folder = new TemporaryFolder();
-        Array.ForEach(files, file => folder.With(file.Path, file.Text));
+        Array.ForEach(files, file => folder.WithFile(file.Path, file.Text));
         return await ScanAsync(folder);
     }
 
     private static async Task<SystemModel> ScanAsync(TemporaryFolder folder)
     {
-        folder.With("k8s/healthy.yaml", Healthy);
+        folder.WithFile("k8s/healthy.yaml", Healthy);
         var request = new ScanRequest
         {
             Folder = folder.Root,
@@ -168,7 +171,7 @@ public sealed class MalformedInputTests
             Settings = SettingsFile.Load(null, folder.Root, folder.Root),
         };
 
-        var system = (await Scan.RunAsync(request, null, TestContext.Current.CancellationToken)).System;
+        var system = (await ScanPipeline.RunAsync(request, null, TestContext.Current.CancellationToken)).System;
 
         Assert.DoesNotContain(system.Gaps, gap => gap.IsInternalError);
         Assert.Contains(system.Targets.SelectMany(target => target.Components), component => component.Name == "healthy");

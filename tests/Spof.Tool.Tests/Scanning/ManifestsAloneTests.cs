@@ -3,15 +3,15 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>A repository without C# does not pay for the compiler.</summary>
+/// <summary>Verifies that the compiler is not loaded for a repository without C#.</summary>
 public sealed class ManifestsAloneTests
 {
-    private static readonly Dictionary<string, string> NoCache = new() { [CacheLocation.Variable] = "off" };
+    private static readonly Dictionary<string, string> NoCache = new() { [CacheLocation.EnvironmentVariableName] = "off" };
 
     [Fact]
     public async Task Manifests_without_a_project_are_scanned_without_Roslyn()
     {
-        using var folder = new TemporaryFolder().With("app.yaml", Shop.Manifest);
+        using var folder = new TemporaryFolder().WithFile("app.yaml", ShopFixture.Manifest);
 
         var (code, output, error) = await ToolWithoutRoslyn.RunAsync(["scan", folder.Root], NoCache);
 
@@ -20,15 +20,15 @@ public sealed class ManifestsAloneTests
     }
 
     [Fact]
-    public async Task With_a_project_the_same_tool_misses_it()
+    public async Task A_scan_with_a_project_fails_without_Roslyn()
     {
         using var folder = new TemporaryFolder()
-            .With("app.yaml", Shop.Manifest)
-            .With(
+            .WithFile("app.yaml", ShopFixture.Manifest)
+            .WithFile(
                 "Web/Web.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
             )
-            .With("Web/Program.cs", "WebApplication.Create().Run();");
+            .WithFile("Web/Program.cs", "WebApplication.Create().Run();");
 
         var (_, output, error) = await ToolWithoutRoslyn.RunAsync(["scan", folder.Root], NoCache);
 

@@ -3,33 +3,36 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>Names and paths that a file system holds and that few programs stand: listed, and the rest is read.</summary>
+/// <summary>
+/// Verifies that names and paths that few programs can handle are listed as gaps, and that the other files are read.
+/// </summary>
 public sealed class OddPathTests
 {
     private const string Compose = "services: { web: { image: nginx, ports: [ '80:80' ] } }";
     private const string Project = "<Project Sdk=\"Microsoft.NET.Sdk\" />";
 
-    /// <summary>Folders in each other, with names of 200 letters.</summary>
-    private static string Deep(int count, char letter) => string.Join('/', Enumerable.Repeat(new string(letter, 200), count));
+    /// <summary>Creates a path of nested folders with 200-character names.</summary>
+    private static string CreateDeepPath(int count, char letter) =>
+        string.Join('/', Enumerable.Repeat(new string(letter, 200), count));
 
     [Fact]
     public async Task A_path_that_is_longer_than_the_system_allows_is_listed_as_not_read()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The limit is that of Linux.");
         using var folder = new TemporaryFolder()
-            .With("compose.yml", Compose)
-            .With("App/App.csproj", Project)
-            .With("App/A.cs", "class A;")
-            .With($"App/{Deep(12, 'a')}/x.cs", "class X;")
-            .With($"{Deep(12, 'b')}/x.csproj", Project)
-            .With($"{Deep(12, 'b')}/x.yml", Compose);
+            .WithFile("compose.yml", Compose)
+            .WithFile("App/App.csproj", Project)
+            .WithFile("App/A.cs", "class A;")
+            .WithFile($"App/{CreateDeepPath(12, 'a')}/x.cs", "class X;")
+            .WithFile($"{CreateDeepPath(12, 'b')}/x.csproj", Project)
+            .WithFile($"{CreateDeepPath(12, 'b')}/x.yml", Compose);
 
-        // Each half can be named, the whole cannot.
-        var (half, whole) = (folder[Deep(1, 'b')], folder[$"App/{Deep(12, 'a')}/b"]);
+        // Each half is within the path length limit, but the full path is not.
+        var (half, whole) = (folder[CreateDeepPath(1, 'b')], folder[$"App/{CreateDeepPath(12, 'a')}/b"]);
         Directory.Move(half, whole);
         try
         {
-            var (code, text, error) = await Shop.RunAsync("scan", folder.Root, "-v", "detailed");
+            var (code, text, error) = await ShopFixture.RunAsync("scan", folder.Root, "-v", "detailed");
 
             Assert.Equal(1, code);
             Assert.DoesNotContain("internal error", error, StringComparison.Ordinal);
@@ -46,13 +49,13 @@ public sealed class OddPathTests
     }
 
     [Fact]
-    public async Task Names_that_are_no_text_do_no_harm()
+    public async Task File_names_with_invalid_encoding_do_not_break_the_scan()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Elsewhere names are text.");
         using var folder = new TemporaryFolder()
-            .With("compose.yml", Compose)
-            .With("web.yml", Compose)
-            .With("App.csproj", Project);
+            .WithFile("compose.yml", Compose)
+            .WithFile("web.yml", Compose)
+            .WithFile("App.csproj", Project);
         using (
             var shell = Process.Start(
                 new ProcessStartInfo(
@@ -71,9 +74,9 @@ public sealed class OddPathTests
             await shell.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
-        var (code, text, error) = await Shop.RunAsync("scan", folder.Root, "-v", "detailed");
+        var (code, text, error) = await ShopFixture.RunAsync("scan", folder.Root, "-v", "detailed");
 
-        // The runtime cannot name them, and so not delete them either.
+        // The runtime cannot represent these names, so it cannot delete the files either.
         using (
             var shell = Process.Start(
                 new ProcessStartInfo("sh", ["-c", "rm -r \"$(printf '\\377')\"*"]) { WorkingDirectory = folder.Root }

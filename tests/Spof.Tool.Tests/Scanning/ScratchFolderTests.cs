@@ -4,15 +4,17 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>The copy of a base commit is deleted however the scan ends.</summary>
+/// <summary>Verifies that the copy of a base commit is deleted regardless of how the scan ends.</summary>
 public sealed class ScratchFolderTests : IAsyncLifetime
 {
-    private readonly TemporaryFolder _top = new TemporaryFolder().With("repo/app.yaml", Shop.Manifest).With("tmp/.keep", "");
+    private readonly TemporaryFolder _top = new TemporaryFolder()
+        .WithFile("repo/app.yaml", ShopFixture.Manifest)
+        .WithFile("tmp/.keep", "");
 
     public async ValueTask InitializeAsync()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The test uses a shell script and Unix signals.");
-        await Programs.CommitAsync(_top["repo"]);
+        await ExternalPrograms.CommitAsync(_top["repo"]);
     }
 
     public ValueTask DisposeAsync()
@@ -31,14 +33,17 @@ public sealed class ScratchFolderTests : IAsyncLifetime
             }
         );
 
-    /// <summary>Makes Git wait for its input when it is asked for the files. The scan cannot observe its cancellation token meanwhile.</summary>
+    /// <summary>
+    /// Makes Git block on its input when it is queried for the files. The scan cannot observe its cancellation token during that
+    /// time.
+    /// </summary>
     private Task<(int Code, string Out, string Error)> BlockGitAsync()
     {
-        _top.With(
+        _top.WithFile(
             "bin/git",
-            $"#!/bin/sh\ncase \"$*\" in *ls-tree*) touch '{_top["blocked"]}'; read -r line; exit 1 ;; esac\nexec '{Programs.Find("git")}' \"$@\"\n"
+            $"#!/bin/sh\ncase \"$*\" in *ls-tree*) touch '{_top["blocked"]}'; read -r line; exit 1 ;; esac\nexec '{ExternalPrograms.Find("git")}' \"$@\"\n"
         );
-        return Programs.RunAsync(_top.Root, ["chmod", "+x", "bin/git"]);
+        return ExternalPrograms.RunAsync(_top.Root, ["chmod", "+x", "bin/git"]);
     }
 
     private string[] ListCopies() => Directory.GetDirectories(_top["tmp"], "spof-*");
@@ -46,21 +51,21 @@ public sealed class ScratchFolderTests : IAsyncLifetime
     [Theory]
     [InlineData("--nologo", 0)]
     [InlineData("--target=none", 2)]
-    public async Task After_success_and_after_an_error(string option, int expected)
+    public async Task The_copy_is_deleted_after_success_and_after_an_error(string option, int expected)
     {
         using var scan = StartScan(option);
 
-        Assert.Equal(expected, (await SpofProcess.EndAsync(scan)).Code);
+        Assert.Equal(expected, (await SpofProcess.WaitForExitAsync(scan)).Code);
         Assert.Empty(ListCopies());
     }
 
     [Fact]
-    public async Task After_the_time_limit_ends_the_process()
+    public async Task The_copy_is_deleted_when_the_timeout_ends_the_process()
     {
         await BlockGitAsync();
         using var scan = StartScan("--time-limit", "2");
 
-        Assert.Equal(130, (await SpofProcess.EndAsync(scan)).Code);
+        Assert.Equal(130, (await SpofProcess.WaitForExitAsync(scan)).Code);
         Assert.Empty(ListCopies());
     }
 
@@ -68,7 +73,7 @@ public sealed class ScratchFolderTests : IAsyncLifetime
     [InlineData("HUP", 1)]
     [InlineData("INT", 2)]
     [InlineData("TERM", 15)]
-    public async Task After_a_signal_that_the_scan_does_not_answer(string signal, int number)
+    public async Task The_copy_is_deleted_when_the_scan_does_not_respond_to_a_signal(string signal, int number)
     {
         Assert.SkipWhen(StoppedScanTests.IgnoresSignal(number), "The tests run with this signal ignored.");
         await BlockGitAsync();
@@ -80,9 +85,12 @@ public sealed class ScratchFolderTests : IAsyncLifetime
         }
 
         Assert.Single(ListCopies());
-        await Programs.RunAsync(_top.Root, ["sh", "-c", $"kill -{signal} {scan.Id.ToString(CultureInfo.InvariantCulture)}"]);
+        await ExternalPrograms.RunAsync(
+            _top.Root,
+            ["sh", "-c", $"kill -{signal} {scan.Id.ToString(CultureInfo.InvariantCulture)}"]
+        );
 
-        Assert.InRange((await SpofProcess.EndAsync(scan)).Code, 129, 143);
+        Assert.InRange((await SpofProcess.WaitForExitAsync(scan)).Code, 129, 143);
         Assert.Empty(ListCopies());
     }
 }

@@ -2,15 +2,18 @@ using System.Diagnostics;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>A whole scan that is given up or interrupted: one exit code, one line, no half of an output and no child left behind.</summary>
+/// <summary>
+/// Verifies that a scan that times out or is interrupted has one exit code, prints one line, and leaves no partial output or
+/// child process.
+/// </summary>
 public sealed class StoppedScanTests
 {
-    /// <summary>A project whose evaluation by the SDK never ends; it says that it has begun.</summary>
-    private static TemporaryFolder Endless()
+    /// <summary>Creates a project whose SDK evaluation signals that it has started and then never ends.</summary>
+    private static TemporaryFolder CreateHangingProject()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The commands are those of Unix.");
         return new TemporaryFolder()
-            .With(
+            .WithFile(
                 "App/App.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
@@ -19,14 +22,14 @@ public sealed class StoppedScanTests
                 </Project>
                 """
             )
-            .With("App/A.cs", "class A;");
+            .WithFile("App/A.cs", "class A;");
     }
 
-    private static string[] Scan(TemporaryFolder folder) =>
+    private static string[] GetScanArguments(TemporaryFolder folder) =>
         ["scan", folder["App"], "--exact", "-o", folder["out.json"], "-o", folder["out.sarif"]];
 
-    /// <summary>The process that waits.</summary>
-    private static async Task<int> BegunAsync(TemporaryFolder folder, Process scan)
+    /// <summary>Returns the ID of the blocked process.</summary>
+    private static async Task<int> WaitForEvaluationStartAsync(TemporaryFolder folder, Process scan)
     {
         int child;
         while (!int.TryParse(File.Exists(folder["begun"]) ? File.ReadAllText(folder["begun"]) : "", out child))
@@ -38,7 +41,7 @@ public sealed class StoppedScanTests
         return child;
     }
 
-    private static async Task GoneAsync(int process)
+    private static async Task WaitForProcessExitAsync(int process)
     {
         while (
             Directory.Exists($"/proc/{process}")
@@ -49,23 +52,23 @@ public sealed class StoppedScanTests
         }
     }
 
-    private static void NothingIsWritten(TemporaryFolder folder) =>
+    private static void AssertNothingIsWritten(TemporaryFolder folder) =>
         Assert.Equal(["App"], Directory.GetFileSystemEntries(folder.Root).Select(Path.GetFileName).Where(n => n != "begun"));
 
     [Fact]
-    public async Task A_scan_that_takes_longer_than_its_limit_ends_with_130_and_leaves_nothing()
+    public async Task A_scan_that_times_out_exits_with_130_and_leaves_nothing_behind()
     {
-        using var folder = Endless();
-        using var scan = SpofProcess.Start([.. Scan(folder), "--time-limit", "4"]);
+        using var folder = CreateHangingProject();
+        using var scan = SpofProcess.Start([.. GetScanArguments(folder), "--time-limit", "4"]);
 
-        var (code, output, error) = await SpofProcess.EndAsync(scan);
+        var (code, output, error) = await SpofProcess.WaitForExitAsync(scan);
 
         Assert.Equal((130, ""), (code, output));
         Assert.Equal("spof: The command timed out after 4 s (--time-limit). Nothing was written.", error.Trim().Split('\n')[^1]);
-        NothingIsWritten(folder);
+        AssertNothingIsWritten(folder);
         if (int.TryParse(File.Exists(folder["begun"]) ? File.ReadAllText(folder["begun"]) : "", out var child))
         {
-            await GoneAsync(child);
+            await WaitForProcessExitAsync(child);
         }
     }
 
@@ -76,25 +79,25 @@ public sealed class StoppedScanTests
         && (Convert.ToUInt64(mask[7..].Trim(), 16) & (1UL << (number - 1))) != 0;
 
     [Fact]
-    public async Task A_scan_that_the_user_interrupts_ends_with_130_and_leaves_nothing()
+    public async Task An_interrupted_scan_exits_with_130_and_leaves_nothing_behind()
     {
         Assert.SkipWhen(
             IgnoresSignal(2),
             "What runs in the background of a shell ignores interrupts, and so does what it starts."
         );
-        using var folder = Endless();
-        using var scan = SpofProcess.Start(Scan(folder));
-        var child = await BegunAsync(folder, scan);
+        using var folder = CreateHangingProject();
+        using var scan = SpofProcess.Start(GetScanArguments(folder));
+        var child = await WaitForEvaluationStartAsync(folder, scan);
         using (var kill = Process.Start("kill", ["-INT", scan.Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]))
         {
             await kill.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
-        var (code, output, error) = await SpofProcess.EndAsync(scan);
+        var (code, output, error) = await SpofProcess.WaitForExitAsync(scan);
 
         Assert.Equal((130, ""), (code, output));
         Assert.Equal("spof: The command was canceled.", error.Trim().Split('\n')[^1]);
-        NothingIsWritten(folder);
-        await GoneAsync(child);
+        AssertNothingIsWritten(folder);
+        await WaitForProcessExitAsync(child);
     }
 }

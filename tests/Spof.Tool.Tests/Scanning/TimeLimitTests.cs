@@ -4,40 +4,42 @@ namespace Spof.Tool.Tests.Scanning;
 
 public sealed class TimeLimitTests
 {
-    private static async Task<int> NeverAsync(CancellationToken cancellationToken)
+    private static async Task<int> WaitForeverAsync(CancellationToken cancellationToken)
     {
         await Task.Delay(Timeout.Infinite, cancellationToken);
         return 1;
     }
 
     [Fact]
-    public async Task Work_that_does_not_end_is_given_up_and_says_so()
+    public async Task Work_that_does_not_finish_is_canceled_and_reports_the_timeout()
     {
-        var given = await Assert.ThrowsAsync<TimeLimitReached>(() =>
-            TimeLimit.RunAsync(1, NeverAsync, TestContext.Current.CancellationToken)
+        var given = await Assert.ThrowsAsync<CommandTimeoutException>(() =>
+            TimeoutRunner.RunAsync(1, WaitForeverAsync, TestContext.Current.CancellationToken)
         );
 
         Assert.Equal("The command timed out after 1 s (--time-limit). Nothing was written.", given.Message);
     }
 
     [Fact]
-    public async Task A_user_who_stops_the_work_reaches_no_limit()
+    public async Task Cancellation_by_the_user_is_not_a_timeout()
     {
         using var stopped = new CancellationTokenSource();
         await stopped.CancelAsync();
 
-        Assert.IsNotType<TimeLimitReached>(
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => TimeLimit.RunAsync(600, NeverAsync, stopped.Token))
+        Assert.IsNotType<CommandTimeoutException>(
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+                TimeoutRunner.RunAsync(600, WaitForeverAsync, stopped.Token)
+            )
         );
     }
 
     [Fact]
-    public async Task Work_that_does_not_hear_that_it_shall_stop_ends_with_the_process()
+    public async Task Work_that_ignores_cancellation_is_ended_with_the_process()
     {
-        var ended = new TaskCompletionSource<TimeLimitReached>();
+        var ended = new TaskCompletionSource<CommandTimeoutException>();
 
-        // A tight loop that never looks at its token; here its end takes the place of the end of the process.
-        var work = TimeLimit.RunAsync(
+        // This tight loop never checks its token. Ending the loop simulates the end of the process.
+        var work = TimeoutRunner.RunAsync(
             1,
             _ => Spin(ended.Task),
             TestContext.Current.CancellationToken,
@@ -63,21 +65,23 @@ public sealed class TimeLimitTests
     [InlineData("explain", "SPOF7001")]
     [InlineData("doctor")]
     [InlineData("faulttree", "a.xml")]
-    public void Every_command_that_reads_files_takes_a_limit(params string[] args) =>
-        Assert.Empty(CommandLine.Create(TextWriter.Null, TextWriter.Null).Parse([.. args, "--time-limit", "5"]).Errors);
+    public void Every_command_that_reads_files_accepts_a_timeout(params string[] args) =>
+        Assert.Empty(
+            CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null).Parse([.. args, "--time-limit", "5"]).Errors
+        );
 
     [Theory]
     [InlineData(null)]
     [InlineData(600)]
-    public async Task Work_that_ends_in_time_gives_its_result(int? seconds) =>
-        Assert.Equal(7, await TimeLimit.RunAsync(seconds, _ => Task.FromResult(7), TestContext.Current.CancellationToken));
+    public async Task Work_that_finishes_in_time_returns_its_result(int? seconds) =>
+        Assert.Equal(7, await TimeoutRunner.RunAsync(seconds, _ => Task.FromResult(7), TestContext.Current.CancellationToken));
 
     [Theory]
     [InlineData("0")]
     [InlineData("-5")]
     [InlineData("soon")]
     [InlineData("86401")]
-    public async Task A_limit_that_is_no_positive_number_is_a_wrong_option(string limit)
+    public async Task A_timeout_that_is_not_a_positive_number_is_rejected(string limit)
     {
         using var output = new StringWriter();
         using var error = new StringWriter();

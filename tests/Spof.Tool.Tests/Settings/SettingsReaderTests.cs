@@ -6,7 +6,7 @@ namespace Spof.Tool.Tests.Settings;
 public sealed class SettingsReaderTests
 {
     [Fact]
-    public void Everything_that_can_be_stated_is_read()
+    public void All_supported_settings_are_read()
     {
         var settings = SettingsReader.Read(
             "spof.yml",
@@ -43,8 +43,8 @@ public sealed class SettingsReaderTests
             """
         );
 
-        Assert.Equal(("shop", "staging"), (settings.System, settings.Environment));
-        Assert.Equal(["deploy/**"], settings.Include);
+        Assert.Equal(("shop", "staging"), (settings.SystemName, settings.Environment));
+        Assert.Equal(["deploy/**"], settings.IncludePatterns);
         var entry = Assert.Single(settings.EntryPoints);
         Assert.Equal(("checkout", "/checkout*", 0, 99.95), (entry.Name, entry.Path, entry.Tier, entry.Target));
         Assert.Equal(7, entry.At.Line);
@@ -54,7 +54,7 @@ public sealed class SettingsReaderTests
             (99.98, 99.9, TimeSpan.FromHours(4)),
             (settings.Nodes[0].Availability, settings.Nodes[0].Sla, settings.Nodes[0].RepairTime)
         );
-        Assert.Equal(["a", "b"], settings.Nodes[0].Domains[DomainKind.Zone]);
+        Assert.Equal(["a", "b"], settings.Nodes[0].Domains[FailureDomainKind.Zone]);
         var capacity = settings.Nodes[0].Capacity!;
         Assert.Equal(
             (1200m, 1200m, 500m, 0.8m, "queries"),
@@ -63,9 +63,9 @@ public sealed class SettingsReaderTests
         Assert.Equal((18, "capacity: max 1200, load 500 queries"), (capacity.Evidence[0].At.Line, capacity.Evidence[0].Text));
         Assert.Null(settings.Nodes[1].Capacity);
         Assert.Equal(FallbackKind.Queue, settings.Nodes[1].Fallback);
-        Assert.Equal([Strength.Soft, null], settings.Links.Select(l => l.Strength));
+        Assert.Equal([DependencyStrength.Soft, null], settings.Links.Select(l => l.Strength));
         Assert.Equal([FindingLevel.Warning, FindingLevel.None], settings.Rules.Select(r => r.Level));
-        Assert.Equal((FindingLevel.Warning, 80), (settings.FailOn, settings.LeastCoverage));
+        Assert.Equal((FindingLevel.Warning, 80), (settings.FailOnSeverity, settings.MinimumCoverage));
     }
 
     [Theory]
@@ -143,7 +143,7 @@ public sealed class SettingsReaderTests
         var settings = SettingsReader.Read("spof.yml", text);
         Assert.Equal(
             (0, 0, 0, null),
-            (settings.EntryPoints.Length, settings.Nodes.Length, settings.Rules.Length, settings.FailOn)
+            (settings.EntryPoints.Length, settings.Nodes.Length, settings.Rules.Length, settings.FailOnSeverity)
         );
     }
 

@@ -6,10 +6,12 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Tests.Settings;
 
-/// <summary><c>schema/spof.schema.json</c>, from which editors complete <c>spof.yml</c>, says the same as the reader.</summary>
+/// <summary>
+/// Verifies that <c>schema/spof.schema.json</c>, which editors use to complete <c>spof.yml</c>, agrees with the reader.
+/// </summary>
 public sealed class SettingsSchemaTests
 {
-    private static Task<JsonSchema> SchemaAsync() =>
+    private static Task<JsonSchema> LoadSchemaAsync() =>
         JsonSchema.FromFileAsync(
             Path.Combine(Repository.Root, "schema", "spof.schema.json"),
             TestContext.Current.CancellationToken
@@ -24,8 +26,8 @@ public sealed class SettingsSchemaTests
         );
         var start = page.IndexOf("```yaml\nversion: 1\n", StringComparison.Ordinal) + "```yaml\n".Length;
         var example = page[start..page.IndexOf("```", start, StringComparison.Ordinal)];
-        Assert.True(SettingsReader.Read("spof.yml", example).BudgetGate);
-        Assert.Empty((await SchemaAsync()).Validate(Json(example)).Select(e => e.ToString()));
+        Assert.True(SettingsReader.Read("spof.yml", example).IsAvailabilityGateEnabled);
+        Assert.Empty((await LoadSchemaAsync()).Validate(ConvertYamlToJson(example)).Select(e => e.ToString()));
     }
 
     [Theory]
@@ -36,13 +38,13 @@ public sealed class SettingsSchemaTests
     [InlineData("nodes: [{ match: db, capacity: { max: 100 } }]")]
     [InlineData("links: [{ from: a, to: b, strength: weak }]")]
     [InlineData("rules: { SPOF7001: error }")]
-    public async Task Both_refuse_what_is_wrong(string text)
+    public async Task The_schema_and_the_reader_both_reject_invalid_settings(string text)
     {
         Assert.Throws<SettingsException>(() => SettingsReader.Read("spof.yml", text));
-        Assert.NotEmpty((await SchemaAsync()).Validate(Json(text)));
+        Assert.NotEmpty((await LoadSchemaAsync()).Validate(ConvertYamlToJson(text)));
     }
 
-    /// <summary>In place of a mapping, the reader gets a list, and names the keys that it expects.</summary>
+    /// <summary>When the reader gets a list instead of a mapping, its error lists the expected keys.</summary>
     [Theory]
     [InlineData("[x]", "")]
     [InlineData("inputs: [x]", "properties/inputs")]
@@ -56,7 +58,7 @@ public sealed class SettingsSchemaTests
     [InlineData("nodes: [{ domains: [x] }]", "definitions/node/properties/domains")]
     [InlineData("nodes: [{ match: x, capacity: [x] }]", "definitions/node/properties/capacity")]
     [InlineData("links: [[x]]", "definitions/link")]
-    public async Task Both_know_the_same_keys(string text, string place)
+    public async Task The_schema_and_the_reader_have_the_same_keys(string text, string place)
     {
         var message = Assert.Throws<SettingsException>(() => SettingsReader.Read("spof.yml", text)).Message;
         const string Before = "a mapping with the keys ";
@@ -75,7 +77,8 @@ public sealed class SettingsSchemaTests
         Assert.Equal(known.Order(StringComparer.Ordinal), described.Order(StringComparer.Ordinal));
     }
 
-    private static string Json(string yaml) => ToJson(YamlReader.Read("spof.yml", yaml).Documents[0])!.ToJsonString();
+    private static string ConvertYamlToJson(string yaml) =>
+        ToJson(YamlReader.Read("spof.yml", yaml).Documents[0])!.ToJsonString();
 
     private static JsonNode? ToJson(YamlNode node) =>
         node switch
@@ -83,8 +86,8 @@ public sealed class SettingsSchemaTests
             YamlMapping => new JsonObject(node.Entries.Select(e => KeyValuePair.Create(e.Key, ToJson(e.Value)))),
             YamlSequence => new JsonArray([.. node.Items.Select(ToJson)]),
             { IsNull: true } => null,
-            { Boolean: { } flag } => flag,
-            { Integer: { } number } => number,
+            { BooleanValue: { } flag } => flag,
+            { IntegerValue: { } number } => number,
             { Text: var text } => double.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out var real)
                 ? real
                 : text,

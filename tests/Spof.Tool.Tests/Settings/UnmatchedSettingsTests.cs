@@ -2,15 +2,17 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Settings;
 
-/// <summary>What the user states and applies to nothing is told, because the verdict is not what it was meant to be.</summary>
+/// <summary>
+/// Verifies that a setting that matches nothing is reported, because the result is then not what the user intended.
+/// </summary>
 public sealed class UnmatchedSettingsTests : IDisposable
 {
-    private readonly Shop _shop = new();
+    private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
     [Fact]
-    public async Task A_match_without_a_hit_is_listed_with_its_line_and_what_may_be_meant()
+    public async Task An_unmatched_setting_is_listed_with_its_line_and_a_suggestion()
     {
         _shop.Write("spof.yml", "nodes:\n  - { match: \"k8s:shop/Deployment/orders-db\", replicas: 2 }\n");
         var (code, text, _) = await _shop.ScanInFullAsync();
@@ -24,7 +26,7 @@ public sealed class UnmatchedSettingsTests : IDisposable
     }
 
     [Fact]
-    public async Task It_does_not_pass_when_strict()
+    public async Task An_unmatched_setting_does_not_pass_in_strict_mode()
     {
         _shop.Write("spof.yml", "rules: { \"SPOF*\": { level: none } }\nnodes: [{ match: nowhere, replicas: 2 }]");
         Assert.Equal(0, (await _shop.ScanInFullAsync()).Code);
@@ -32,7 +34,7 @@ public sealed class UnmatchedSettingsTests : IDisposable
     }
 
     [Fact]
-    public async Task A_plain_name_is_enough()
+    public async Task An_unqualified_name_matches_a_node()
     {
         _shop.Write("spof.yml", "nodes: [{ match: orders-db, replicas: 3, failover: automatic }, { match: web, replicas: 2 }]");
         var (code, text, _) = await _shop.ScanInFullAsync();
@@ -42,9 +44,12 @@ public sealed class UnmatchedSettingsTests : IDisposable
     }
 
     [Fact]
-    public async Task A_name_that_several_nodes_have_is_a_failure_that_names_them()
+    public async Task An_ambiguous_name_is_an_error_that_lists_the_matching_nodes()
     {
-        _shop.Write("deploy/other.yaml", Shop.Manifest.Replace("namespace: shop", "namespace: blog", StringComparison.Ordinal));
+        _shop.Write(
+            "deploy/other.yaml",
+            ShopFixture.Manifest.Replace("namespace: shop", "namespace: blog", StringComparison.Ordinal)
+        );
         _shop.Write("spof.yml", "nodes:\n  - { match: orders-db, replicas: 3 }");
         var (code, text, error) = await _shop.ScanInFullAsync();
         Assert.Equal((2, ""), (code, text));

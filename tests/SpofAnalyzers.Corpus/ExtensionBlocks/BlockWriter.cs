@@ -5,17 +5,17 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.Corpus.ExtensionBlocks;
 
-/// <summary>Writes the extension methods of a program as members of extension blocks, each on the line where it was.</summary>
+/// <summary>Rewrites the extension methods of a program as members of extension blocks, preserving line numbers.</summary>
 internal static class BlockWriter
 {
     public static string Rewrite(string program)
     {
         var text = SourceText.From(program);
         var root = CSharpSyntaxTree.ParseText(text, new CSharpParseOptions(LanguageVersion.Latest)).GetRoot();
-        return text.WithChanges(root.DescendantNodes().OfType<MethodDeclarationSyntax>().SelectMany(Changes)).ToString();
+        return text.WithChanges(root.DescendantNodes().OfType<MethodDeclarationSyntax>().SelectMany(GetChanges)).ToString();
     }
 
-    private static IEnumerable<TextChange> Changes(MethodDeclarationSyntax method)
+    private static IEnumerable<TextChange> GetChanges(MethodDeclarationSyntax method)
     {
         var parameters = method.ParameterList.Parameters;
         if (
@@ -27,7 +27,7 @@ internal static class BlockWriter
             return [];
         }
 
-        // Type parameters go where the type that is extended needs them.
+        // Type parameters move to the block if the extended type uses them.
         var names = extended
             .DescendantNodesAndSelf()
             .OfType<IdentifierNameSyntax>()

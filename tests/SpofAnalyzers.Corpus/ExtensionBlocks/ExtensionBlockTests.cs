@@ -7,7 +7,8 @@ using SpofAnalyzers.Tests.Harness;
 namespace SpofAnalyzers.Corpus.ExtensionBlocks;
 
 /// <summary>
-/// Extension blocks are known to newer compilers than the one that the package is built against, and this project runs on such a one.
+/// Tests extension blocks. They require a newer compiler than the one that the package is built against, and this project uses
+/// such a compiler.
 /// </summary>
 public sealed class ExtensionBlockTests
 {
@@ -95,27 +96,29 @@ public sealed class ExtensionBlockTests
     public static TheoryData<string> Titles =>
         [
             .. Programs.Keys,
-            .. PlaceRun.All.Where(p => p.Source.Contains("(this ", StringComparison.Ordinal)).Select(p => p.Title),
-            .. StateVerdicts.Cases.Where(c => c.Source.Contains("(this ", StringComparison.Ordinal)).Select(c => c.Title),
+            .. PublicExampleRunner.All.Where(p => p.Source.Contains("(this ", StringComparison.Ordinal)).Select(p => p.Title),
+            .. StateExampleResults.Cases.Where(c => c.Source.Contains("(this ", StringComparison.Ordinal)).Select(c => c.Title),
         ];
 
     [Theory, MemberData(nameof(Titles))]
-    public async Task Extension_methods_are_judged_alike_in_either_form(string title)
+    public async Task Extension_blocks_are_analyzed_like_extension_methods(string title)
     {
         var (program, shared) =
             Programs.TryGetValue(title, out var known) ? known
-            : PlaceRun.All.FirstOrDefault(p => p.Title == title) is { } place ? (place.Source, place.Shared)
-            : (StateVerdicts.Cases.First(c => c.Title == title).Source, "");
+            : PublicExampleRunner.All.FirstOrDefault(p => p.Title == title) is { } place ? (place.Source, place.Shared)
+            : (StateExampleResults.Cases.First(c => c.Title == title).Source, "");
         var rewritten = BlockWriter.Rewrite(program);
         Assert.Contains("extension", rewritten, StringComparison.Ordinal);
-        Assert.Equal(await JudgeAsync(program, shared), await JudgeAsync(rewritten, shared));
+        Assert.Equal(await AnalyzeAsync(program, shared), await AnalyzeAsync(rewritten, shared));
     }
 
-    /// <summary>As a build sees another project, and as an editor and the tool do.</summary>
+    /// <summary>
+    /// Covers both an assembly reference, as in a build, and a project reference, as in an editor and the tool.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task They_may_stand_in_another_project(bool isBuilt)
+    public async Task Extension_blocks_in_another_project_are_analyzed(bool isBuilt)
     {
         const string Program =
             Builder
@@ -138,13 +141,13 @@ public sealed class ExtensionBlockTests
                 public static void MapShop(this WebApplication app) => app.MapHealthChecks("/health");
             }
             """;
-        var classic = await JudgeAsync(Program, "", Reference(Library, isBuilt));
+        var classic = await AnalyzeAsync(Program, "", CreateReference(Library, isBuilt));
         Assert.Contains("without retries or a fallback", classic, StringComparison.Ordinal);
         Assert.DoesNotContain("no probe", classic, StringComparison.Ordinal);
-        Assert.Equal(classic, await JudgeAsync(Program, "", Reference(BlockWriter.Rewrite(Library), isBuilt)));
+        Assert.Equal(classic, await AnalyzeAsync(Program, "", CreateReference(BlockWriter.Rewrite(Library), isBuilt)));
     }
 
-    private static MetadataReference Reference(string library, bool isBuilt)
+    private static MetadataReference CreateReference(string library, bool isBuilt)
     {
         var compilation = CSharpCompilation.Create(
             "Shop.Defaults",
@@ -158,7 +161,7 @@ public sealed class ExtensionBlockTests
         return isBuilt ? MetadataReference.CreateFromImage(assembly.ToArray()) : compilation.ToMetadataReference();
     }
 
-    private static async Task<string> JudgeAsync(string program, string shared, params MetadataReference[] more)
+    private static async Task<string> AnalyzeAsync(string program, string shared, params MetadataReference[] more)
     {
         var test = new RuleTest
         {

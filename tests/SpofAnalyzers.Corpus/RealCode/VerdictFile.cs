@@ -14,7 +14,7 @@ internal static class VerdictFile
 
     public static IReadOnlyList<RealVerdict> Read() =>
         JsonSerializer.Deserialize<List<RealVerdict>>(
-            File.ReadAllText(Checkout.Folder("tests", "SpofAnalyzers.Corpus", "RealCode", "verdicts.json")),
+            File.ReadAllText(Checkout.GetFolder("tests", "SpofAnalyzers.Corpus", "RealCode", "verdicts.json")),
             Form
         )!;
 

@@ -16,7 +16,7 @@ internal sealed record Shape(string Folder, string Weakness, string[] Rules, str
 
     private async Task<IReadOnlyList<Diagnostic>> RunAsync(string file)
     {
-        var folder = Checkout.Folder("tests", "SpofAnalyzers.Corpus", "Shapes", Folder);
+        var folder = Checkout.GetFolder("tests", "SpofAnalyzers.Corpus", "Shapes", Folder);
         var settings = Path.Combine(folder, "appsettings.json");
         var test = new RuleTest
         {

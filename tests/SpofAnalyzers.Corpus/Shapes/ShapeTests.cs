@@ -23,7 +23,7 @@ public sealed class ShapeTests
     public void Every_folder_is_in_the_table_and_every_row_has_its_programs() =>
         Assert.Equal(
             Directory
-                .GetDirectories(Checkout.Folder("tests", "SpofAnalyzers.Corpus", "Shapes"))
+                .GetDirectories(Checkout.GetFolder("tests", "SpofAnalyzers.Corpus", "Shapes"))
                 .Where(d => File.Exists(Path.Combine(d, "Weak.cs")) && File.Exists(Path.Combine(d, "Twin.cs")))
                 .Select(Path.GetFileName)
                 .Order(StringComparer.Ordinal),

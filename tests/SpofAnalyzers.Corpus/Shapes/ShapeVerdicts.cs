@@ -3,13 +3,13 @@ namespace SpofAnalyzers.Corpus.Shapes;
 /// <summary>The twenty-four weak programs and their twins; each is judged by every rule.</summary>
 internal static class ShapeVerdicts
 {
-    public static async Task<IReadOnlyList<Verdict>> RunAsync()
+    public static async Task<IReadOnlyList<ProgramResult>> RunAsync()
     {
-        var verdicts = new List<Verdict>();
+        var verdicts = new List<ProgramResult>();
         foreach (var shape in ShapeTable.All)
         {
             verdicts.Add(
-                new Verdict(
+                new ProgramResult(
                     shape.Folder + "/Weak",
                     null,
                     shape.Rules.ToHashSet(),
@@ -17,7 +17,7 @@ internal static class ShapeVerdicts
                 )
             );
             verdicts.Add(
-                new Verdict(
+                new ProgramResult(
                     shape.Folder + "/Twin",
                     null,
                     new HashSet<string>(),

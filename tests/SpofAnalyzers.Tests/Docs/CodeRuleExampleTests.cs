@@ -16,7 +16,7 @@ public sealed class CodeRuleExampleTests
     /// <summary>This rule lists dependencies instead of reporting a problem, so its "Good" example has a diagnostic too.</summary>
     private const string DependencyList = "SPOF5008";
 
-    public static TheoryData<string> Rules => [.. RuleCatalogue.All.Select(rule => rule.Descriptor.Id).Except([DependencyList])];
+    public static TheoryData<string> Rules => [.. RuleCatalog.All.Select(rule => rule.Descriptor.Id).Except([DependencyList])];
 
     [Theory]
     [MemberData(nameof(Rules))]
@@ -51,8 +51,8 @@ public sealed class CodeRuleExampleTests
 
     private static RuleExample ReadExample(string rule, string section) =>
         RuleExample.Read(
-            Path.Combine(Checkout.Folder("docs", "rules"), rule + ".md"),
-            Checkout.Folder("tests", "SpofAnalyzers.Tests", "Docs", "Examples"),
+            Path.Combine(Checkout.GetFolder("docs", "rules"), rule + ".md"),
+            Checkout.GetFolder("tests", "SpofAnalyzers.Tests", "Docs", "Examples"),
             section
         );
 

@@ -49,7 +49,7 @@ internal sealed partial record RuleExample(IReadOnlyDictionary<string, string> F
                 path = line[FileHeader.Length..];
                 files.Add(path, "");
             }
-            else if (Placeholder().Match(line) is { Success: true } placeholder)
+            else if (GetPlaceholderRegex().Match(line) is { Success: true } placeholder)
             {
                 var source = placeholder.Groups["bad"].Success ? FindCodeBlocks(page, Bad) : blocks;
                 var block = source[int.Parse(placeholder.Groups["number"].Value, CultureInfo.InvariantCulture) - 1];
@@ -69,14 +69,14 @@ internal sealed partial record RuleExample(IReadOnlyDictionary<string, string> F
     private static string[] FindCodeBlocks(string page, string section)
     {
         var text = page.Split("\n## ").Single(part => part.StartsWith(section + "\n", StringComparison.Ordinal));
-        return [.. CodeBlock().Matches(text).Select(match => match.Groups["code"].Value)];
+        return [.. GetCodeBlockRegex().Matches(text).Select(match => match.Groups["code"].Value)];
     }
 
     private static IEnumerable<string> SelectLines(IEnumerable<string> template, string section)
     {
         foreach (var line in template)
         {
-            var condition = Condition().Match(line);
+            var condition = GetConditionRegex().Match(line);
             if (!condition.Success || condition.Groups["section"].Value.Equals(section, StringComparison.OrdinalIgnoreCase))
             {
                 yield return line[condition.Length..];
@@ -85,11 +85,11 @@ internal sealed partial record RuleExample(IReadOnlyDictionary<string, string> F
     }
 
     [GeneratedRegex(@"^```\w*\n(?<code>.*?)\n```", RegexOptions.Multiline | RegexOptions.Singleline)]
-    private static partial Regex CodeBlock();
+    private static partial Regex GetCodeBlockRegex();
 
     [GeneratedRegex(@"^\[(?<section>bad|good)\] ?")]
-    private static partial Regex Condition();
+    private static partial Regex GetConditionRegex();
 
     [GeneratedRegex(@"^(?<indent> *)\{\{(?<bad>bad )?(?<number>\d+)\}\}$")]
-    private static partial Regex Placeholder();
+    private static partial Regex GetPlaceholderRegex();
 }

@@ -6,18 +6,18 @@ public sealed class AddressResolverTests
 {
     private static void AssertKey(string expected, string source, string? text = null)
     {
-        var fact = FactProbe.Address(source);
+        var fact = FactProbe.ResolveAddress(source);
         Assert.Equal((AddressSource.ConfigurationKey, expected, text), (fact.Source, fact.Key, fact.Text));
         Assert.True(fact.Location.IsInSource);
     }
 
     private static void AssertText(string expected, string source, AddressSource kind = AddressSource.Literal)
     {
-        var fact = FactProbe.Address(source);
+        var fact = FactProbe.ResolveAddress(source);
         Assert.Equal((kind, expected), (fact.Source, fact.Text));
     }
 
-    private static void AssertUnknown(string source) => Assert.NotNull(FactProbe.Address(source).UnknownReason);
+    private static void AssertUnknown(string source) => Assert.NotNull(FactProbe.ResolveAddress(source).UnknownReason);
 
     [Theory]
     [InlineData("Sink.Use(\"https://api.stripe.com\");", "https://api.stripe.com")]
@@ -40,7 +40,7 @@ public sealed class AddressResolverTests
     [InlineData("Sink.Use(string.Format(\"https://a.contoso.com/{0}\", args[0]));", "https://a.contoso.com/")]
     [InlineData("Sink.Use($\"Host=pg.contoso.com;Password={args[0]}\");", "Host=pg.contoso.com;Password=")]
     [InlineData("Sink.Use(new Uri(\"https://a.contoso.com\").ToString());", "https://a.contoso.com")]
-    public void Constants_are_followed_to_their_text(string source, string expected) => AssertText(expected, source);
+    public void Constants_resolve_to_their_values(string source, string expected) => AssertText(expected, source);
 
     [Theory]
     [InlineData("http://basket-api")]
@@ -68,7 +68,7 @@ public sealed class AddressResolverTests
     [InlineData("$\"{builder.Configuration[\"Payments:Url\"]}/v1\"", "Payments:Url")]
     [InlineData("$\"http://{builder.Configuration[\"Redis:Host\"]}:{builder.Configuration[\"Redis:Port\"]}\"", "Redis:Host")]
     [InlineData("builder.Configuration[\"Payments:Url\"] ?? throw new InvalidOperationException()", "Payments:Url")]
-    public void Configuration_reads_give_their_key(string expression, string expected) =>
+    public void Configuration_reads_resolve_to_their_key(string expression, string expected) =>
         AssertKey(expected, $"var builder = WebApplication.CreateBuilder(args); Sink.Use({expression});");
 
     [Theory]
@@ -77,7 +77,7 @@ public sealed class AddressResolverTests
     [InlineData(
         "string.IsNullOrEmpty(builder.Configuration[\"Payments:Url\"]) ? \"https://api.stripe.com\" : builder.Configuration[\"Payments:Url\"]"
     )]
-    public void The_default_arm_is_the_text(string expression) =>
+    public void A_default_value_is_used_as_the_address_text(string expression) =>
         AssertKey(
             "Payments:Url",
             $"var builder = WebApplication.CreateBuilder(args); Sink.Use({expression});",
@@ -92,20 +92,20 @@ public sealed class AddressResolverTests
     [InlineData("private readonly string _url; public Client() { _url = (\"https://a.contoso.com\"); } string Url() => _url;")]
     [InlineData("private static string Find() => (\"https://a.contoso.com\"); string Url() => Find();")]
     [InlineData("private static string? Find() { return (\"https://a.contoso.com\")!; } string Url() => Find()!;")]
-    public void Parentheses_and_null_forgiveness_hide_no_value(string members) =>
+    public void Parentheses_and_null_forgiving_operators_do_not_hide_a_value(string members) =>
         AssertText("https://a.contoso.com", $"public sealed class Client {{ {members} public void Go() => Sink.Use(Url()); }}");
 
     [Fact]
-    public void Environment_variables_give_their_name()
+    public void Environment_variables_resolve_to_their_name()
     {
-        var fact = FactProbe.Address("Sink.Use(Environment.GetEnvironmentVariable(\"DB_HOST\") ?? \"db\");");
+        var fact = FactProbe.ResolveAddress("Sink.Use(Environment.GetEnvironmentVariable(\"DB_HOST\") ?? \"db\");");
         Assert.Equal((AddressSource.EnvironmentVariable, "DB_HOST", "db"), (fact.Source, fact.Key, fact.Text));
     }
 
     [Fact]
-    public void Locals_fields_and_helper_methods_are_followed_and_remembered()
+    public void Locals_fields_and_helper_methods_are_followed_and_recorded()
     {
-        var fact = FactProbe.Address(
+        var fact = FactProbe.ResolveAddress(
             """
             class Repository(IConfiguration configuration)
             {
@@ -116,7 +116,7 @@ public sealed class AddressResolverTests
             """
         );
         Assert.Equal("ConnectionStrings:Orders", fact.Key);
-        Assert.Equal(3, fact.Path.Count);
+        Assert.Equal(3, fact.FlowLocations.Count);
     }
 
     [Fact]
@@ -163,11 +163,11 @@ public sealed class AddressResolverTests
         AssertUnknown("class A { public static string Url = \"https://a.contoso.com\"; void M() => Sink.Use(Url); }");
 
     [Fact]
-    public void Code_that_refers_to_itself_is_unknown() =>
+    public void Self_referencing_code_is_unknown() =>
         AssertUnknown("class A { string P => Q; string Q => P; void M() => Sink.Use(P); }");
 
     [Fact]
-    public void The_arm_outside_of_development_counts() =>
+    public void The_non_development_branch_is_used() =>
         AssertText(
             "https://prod.contoso.com",
             """
@@ -202,7 +202,7 @@ public sealed class AddressResolverTests
         "RedisOptions:Endpoint"
     )]
     [InlineData("", "Cache:Redis:Endpoint")]
-    public void Options_take_the_section_they_are_bound_to(string binding, string expected) =>
+    public void Options_resolve_to_their_bound_section(string binding, string expected) =>
         AssertKey(
             expected,
             $$"""
@@ -218,7 +218,7 @@ public sealed class AddressResolverTests
     [InlineData("IOptionsMonitor<RedisOptions>", "x.CurrentValue.Node.Host", "R:Node:Host")]
     [InlineData("IOptionsSnapshot<RedisOptions>", "x.Get(\"n\").Node.Port", "R:Node:port_name")]
     [InlineData("RedisOptions", "x.Node.Host", "R:Node:Host")]
-    public void Options_are_known_in_every_form(string type, string expression, string expected) =>
+    public void Options_are_recognized_in_every_form(string type, string expression, string expected) =>
         AssertKey(
             expected,
             $$"""
@@ -230,7 +230,7 @@ public sealed class AddressResolverTests
         );
 
     [Fact]
-    public void Options_read_on_the_spot_use_that_section() =>
+    public void Options_read_directly_from_a_section_use_that_section() =>
         AssertKey(
             "B:Endpoint",
             $$"""
@@ -274,7 +274,7 @@ public sealed class AddressResolverTests
     [Theory]
     [InlineData("GetRequiredConnectionString", "ConnectionStrings:Orders")]
     [InlineData("GetRequiredValue", "Orders")]
-    public void Wrappers_of_a_shared_project_are_known_by_name(string name, string expected) =>
+    public void Wrappers_in_a_shared_project_are_recognized_by_name(string name, string expected) =>
         AssertKey(
             expected,
             $$"""
@@ -293,7 +293,7 @@ public sealed class AddressResolverTests
             """
         );
 
-    private static string Callback(string setup, string more = "") =>
+    private static string CreateCallbackProgram(string setup, string more = "") =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             {{setup}}
@@ -309,7 +309,7 @@ public sealed class AddressResolverTests
     )]
     [InlineData("builder.Services.PostConfigure<PayOptions>(o => o.Url = \"https://pay.contoso.com\");")]
     public void An_option_that_one_callback_sets_has_its_value(string setup) =>
-        AssertText("https://pay.contoso.com", Callback(setup));
+        AssertText("https://pay.contoso.com", CreateCallbackProgram(setup));
 
     [Theory]
     [InlineData(
@@ -329,19 +329,20 @@ public sealed class AddressResolverTests
         "builder.Services.Configure<PayOptions>(o => o.Url = \"https://a.contoso.com\");",
         "class Setup : IConfigureOptions<PayOptions> { public void Configure(PayOptions options) => options.Url = Environment.MachineName; }"
     )]
-    public void An_option_that_may_be_set_elsewhere_is_unknown(string setup, string more) => AssertUnknown(Callback(setup, more));
+    public void An_option_that_may_be_set_elsewhere_is_unknown(string setup, string more) =>
+        AssertUnknown(CreateCallbackProgram(setup, more));
 
     [Fact]
-    public void A_section_counts_before_a_callback() =>
+    public void A_section_takes_precedence_over_a_callback() =>
         AssertKey(
             "Pay:Url",
-            Callback(
+            CreateCallbackProgram(
                 "builder.Services.Configure<PayOptions>(builder.Configuration.GetSection(\"Pay\")); builder.Services.PostConfigure<PayOptions>(o => o.Url = \"https://a.contoso.com\");"
             )
         );
 
     [Fact]
-    public void A_registration_lambda_reads_options_of_the_provider() =>
+    public void Options_that_a_registration_lambda_gets_from_the_provider_are_resolved() =>
         AssertKey(
             "Pay:Url",
             """
@@ -364,7 +365,7 @@ public sealed class AddressResolverTests
     public void Computed_values_are_unknown_with_a_reason(string source) => AssertUnknown(source);
 
     [Fact]
-    public void The_default_of_an_address_in_an_options_class_is_its_text() =>
+    public void The_default_value_in_an_options_class_is_used_as_the_address_text() =>
         AssertKey(
             "Pay:Url",
             """
@@ -379,9 +380,9 @@ public sealed class AddressResolverTests
     [Theory]
     [InlineData("", true)]
     [InlineData("var other = new Queue(\"amqp://b\");", false)]
-    public void A_record_that_is_created_once_holds_its_argument(string more, bool isKnown)
+    public void A_record_that_is_created_once_resolves_to_its_argument(string more, bool isKnown)
     {
-        var fact = FactProbe.Address(
+        var fact = FactProbe.ResolveAddress(
             $$"""
             var builder = WebApplication.CreateBuilder(args);
             var queue = new Queue(builder.Configuration["Queue"]!);

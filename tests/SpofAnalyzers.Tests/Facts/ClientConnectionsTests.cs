@@ -3,7 +3,9 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Tests.Facts;
 
-/// <summary>Clients of document stores, search engines, brokers and cloud services, with the address that their settings carry.</summary>
+/// <summary>
+/// Tests how clients of document stores, search engines, brokers, and cloud services get their address from their settings.
+/// </summary>
 public sealed class ClientConnectionsTests
 {
     private const string Builder = """
@@ -19,10 +21,10 @@ public sealed class ClientConnectionsTests
 
         """;
 
-    private static IReadOnlyList<ConnectionFact> Facts(string body, string types = "") =>
+    private static IReadOnlyList<ConnectionFact> ExtractFacts(string body, string types = "") =>
         new FactProbe(Builder + body + "\n" + types).Connections;
 
-    private static string Show(ConnectionFact f) =>
+    private static string Format(ConnectionFact f) =>
         $"{f.Server} {f.Name} {f.Address.Key ?? f.Address.Text ?? f.Address.UnknownReason}";
 
     [Theory]
@@ -121,10 +123,10 @@ public sealed class ClientConnectionsTests
         "await using var c = new NatsConnection(NatsOpts.Default with { Url = configuration[\"Nats:Url\"]! });",
         "Nats Nats Nats:Url"
     )]
-    public void A_client_is_a_connection_to_what_its_settings_name(string body, string expected) =>
+    public void A_client_is_a_connection_to_the_address_in_its_settings(string body, string expected) =>
         Assert.Equal(
             expected,
-            Show(Assert.Single(Facts(body, "class MongoOptions { public string Url { get; set; } = \"\"; }")))
+            Format(Assert.Single(ExtractFacts(body, "class MongoOptions { public string Url { get; set; } = \"\"; }")))
         );
 
     [Theory]
@@ -136,15 +138,15 @@ public sealed class ClientConnectionsTests
         "if (builder.Environment.IsDevelopment()) { services.AddSingleton(new MongoClient(\"mongodb://mongo\")); }",
         true
     )]
-    public void Settings_alone_and_what_only_development_has_are_no_connection_that_counts(
+    public void Settings_without_a_client_and_development_only_clients_are_not_production_connections(
         string body,
         bool isDevelopment = false
-    ) => Assert.Equal(isDevelopment ? 1 : 0, Facts(body).Count(f => f.IsDevelopmentOnly == isDevelopment));
+    ) => Assert.Equal(isDevelopment ? 1 : 0, ExtractFacts(body).Count(f => f.IsDevelopmentOnly == isDevelopment));
 
     [Fact]
-    public void A_client_of_Amazon_without_a_region_in_the_code_asks_the_service_somewhere()
+    public void An_AWS_client_without_a_region_in_code_connects_to_the_service_in_an_unknown_region()
     {
-        var address = Assert.Single(Facts("var c = new AmazonS3Client();")).Address;
+        var address = Assert.Single(ExtractFacts("var c = new AmazonS3Client();")).Address;
         Assert.Equal(("s3.amazonaws.com", "the region is set outside the code"), (address.Text, address.UnknownReason));
     }
 
@@ -177,31 +179,35 @@ public sealed class ClientConnectionsTests
         "INatsConnection x",
         "await x.PublishAsync(\"a\");"
     )]
-    public void The_caller_of_a_client_goes_on_only_when_every_use_is_handled(string setup, string parameter, string call)
+    public void The_caller_of_a_client_survives_a_failure_only_if_every_use_is_handled(
+        string setup,
+        string parameter,
+        string call
+    )
     {
         ConnectionFact Read(string body) =>
-            Assert.Single(Facts(setup, $"class Orders({parameter}) {{ public async Task Save() {{ {body} }} }}"));
-        Assert.True(Read(call).FailsCaller);
-        Assert.False(Read(Handled.Replace("BODY", call, StringComparison.Ordinal)).FailsCaller);
-        Assert.True(Read(Handled.Replace("BODY", call, StringComparison.Ordinal) + call).FailsCaller);
-        Assert.Null(Read("await Task.Yield();").FailsCaller);
+            Assert.Single(ExtractFacts(setup, $"class Orders({parameter}) {{ public async Task Save() {{ {body} }} }}"));
+        Assert.True(Read(call).IsCallerFailedByOutage);
+        Assert.False(Read(Handled.Replace("BODY", call, StringComparison.Ordinal)).IsCallerFailedByOutage);
+        Assert.True(Read(Handled.Replace("BODY", call, StringComparison.Ordinal) + call).IsCallerFailedByOutage);
+        Assert.Null(Read("await Task.Yield();").IsCallerFailedByOutage);
     }
 
     [Fact]
-    public void There_is_no_substitute_for_work_that_does_not_come() =>
+    public void A_consumer_that_swallows_errors_still_fails_without_its_broker() =>
         Assert.True(
             Assert
                 .Single(
-                    Facts(
+                    ExtractFacts(
                         "services.AddSingleton(new ConsumerBuilder<string, string>(new ConsumerConfig { BootstrapServers = \"k\" }).Build());",
                         "class Reader(IConsumer<string, string> x) { public void Run() { while (true) { try { x.Consume(100); } catch (ConsumeException) { } } } }"
                     )
                 )
-                .FailsCaller
+                .IsCallerFailedByOutage
         );
 
     [Fact]
-    public void A_type_of_the_same_name_in_another_namespace_is_no_client() =>
+    public void A_type_of_the_same_name_in_another_namespace_is_not_a_client() =>
         Assert.Empty(
             new FactProbe(
                 "var c = new Acme.MongoClient(\"mongodb://mongo\"); namespace Acme { class MongoClient(string url) { public string Url => url; } }"
@@ -209,12 +215,12 @@ public sealed class ClientConnectionsTests
         );
 
     [Fact]
-    public void A_client_made_in_a_hosted_service_is_needed_by_background_work() =>
+    public void A_client_created_in_a_hosted_service_is_a_background_dependency() =>
         Assert.Equal(
             UsePhase.Background,
             Assert
                 .Single(
-                    Facts(
+                    ExtractFacts(
                         "services.AddHostedService<Reader>();",
                         """
                         class Reader(IConfiguration configuration) : BackgroundService

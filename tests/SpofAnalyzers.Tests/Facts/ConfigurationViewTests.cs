@@ -5,64 +5,70 @@ namespace SpofAnalyzers.Tests.Facts;
 
 public sealed class ConfigurationViewTests
 {
-    private static ConfigurationView View(params (string Path, string Text)[] files) =>
+    private static ConfigurationView CreateView(params (string Path, string Text)[] files) =>
         ConfigurationView.FromFiles(
             files.Select(f => (f.Path, SourceText.From(f.Text))),
             FactOptions.Default.IgnoredEnvironments
         );
 
-    private static string Show(ConfigurationView view, string key) =>
-        string.Join(" ", view.Lookup(key).Select(v => $"{v.Environment ?? "base"}={v.Value}"));
+    private static string FormatValues(ConfigurationView view, string key) =>
+        string.Join(" ", view.GetValues(key).Select(v => $"{v.Environment ?? "base"}={v.Value}"));
 
     [Fact]
-    public void A_loopback_host_in_the_base_is_a_placeholder() =>
+    public void A_loopback_host_in_the_base_file_is_a_placeholder() =>
         Assert.Empty(
-            View(("appsettings.json", """{"ConnectionStrings":{"A":"Host=localhost;Database=x"}}"""))
-                .Lookup("ConnectionStrings:A")
+            CreateView(("appsettings.json", """{"ConnectionStrings":{"A":"Host=localhost;Database=x"}}"""))
+                .GetValues("ConnectionStrings:A")
         );
 
     [Fact]
-    public void Anything_else_in_the_base_is_evidence() =>
+    public void Other_values_in_the_base_file_are_evidence() =>
         Assert.Equal(
             "base=Host=db01.corp",
-            Show(View(("appsettings.json", """{"ConnectionStrings":{"A":"Host=db01.corp"}}""")), "connectionstrings:a")
+            FormatValues(
+                CreateView(("appsettings.json", """{"ConnectionStrings":{"A":"Host=db01.corp"}}""")),
+                "connectionstrings:a"
+            )
         );
 
     [Theory]
     [InlineData("Development")]
     [InlineData("test")]
     [InlineData("Local")]
-    public void Ignored_environments_say_nothing(string environment) =>
-        Assert.Empty(View(($"appsettings.{environment}.json", """{"A":"http://db01.corp"}""")).Lookup("A"));
+    public void Ignored_environments_provide_no_values(string environment) =>
+        Assert.Empty(CreateView(($"appsettings.{environment}.json", """{"A":"http://db01.corp"}""")).GetValues("A"));
 
     [Fact]
-    public void Each_other_environment_is_the_base_overlaid()
+    public void Each_other_environment_overlays_the_base_file()
     {
-        var view = View(
+        var view = CreateView(
             ("appsettings.json", """{"A":"http://base.corp","B":"http://b.corp"}"""),
             ("appsettings.Production.json", """{"A":"http://prod.corp"}"""),
             ("appsettings.Staging.json", """{"A":"http://stage.corp"}""")
         );
-        Assert.Equal("Production=http://prod.corp Staging=http://stage.corp", Show(view, "A"));
-        Assert.Equal("base=http://b.corp", Show(view, "B"));
+        Assert.Equal("Production=http://prod.corp Staging=http://stage.corp", FormatValues(view, "A"));
+        Assert.Equal("base=http://b.corp", FormatValues(view, "B"));
     }
 
     [Fact]
-    public void Files_of_the_app_win_over_appsettings() =>
+    public void Application_specific_files_override_appsettings() =>
         Assert.Equal(
             "base=http://app.corp",
-            Show(
-                View(("appsettings.json", """{"A":"http://a.corp"}"""), ("Shop.settings.json", """{"A":"http://app.corp"}""")),
+            FormatValues(
+                CreateView(
+                    ("appsettings.json", """{"A":"http://a.corp"}"""),
+                    ("Shop.settings.json", """{"A":"http://app.corp"}""")
+                ),
                 "A"
             )
         );
 
     [Fact]
-    public void An_overlay_of_appsettings_does_not_win_over_the_file_of_the_app() =>
+    public void An_appsettings_overlay_does_not_override_an_application_specific_file() =>
         Assert.Equal(
             "base=http://app.corp",
-            Show(
-                View(
+            FormatValues(
+                CreateView(
                     ("appsettings.Production.json", """{"A":"http://a.corp"}"""),
                     ("Shop.settings.json", """{"A":"http://app.corp"}""")
                 ),
@@ -71,12 +77,13 @@ public sealed class ConfigurationViewTests
         );
 
     [Fact]
-    public void An_empty_value_comes_from_elsewhere() => Assert.Empty(View(("appsettings.json", """{"A":""}""")).Lookup("A"));
+    public void An_empty_value_is_treated_as_supplied_externally() =>
+        Assert.Empty(CreateView(("appsettings.json", """{"A":""}""")).GetValues("A"));
 
     [Fact]
-    public void Values_know_their_line()
+    public void Values_record_their_line()
     {
-        var value = Assert.Single(View(("src/appsettings.json", "{\n  \"A\": \"http://db01.corp\"\n}")).Lookup("A"));
+        var value = Assert.Single(CreateView(("src/appsettings.json", "{\n  \"A\": \"http://db01.corp\"\n}")).GetValues("A"));
         Assert.Equal("src/appsettings.json", value.Path);
         Assert.Equal(
             (1, 7),
@@ -85,11 +92,11 @@ public sealed class ConfigurationViewTests
     }
 
     [Fact]
-    public void Folders_are_kept_apart() =>
+    public void Files_in_different_folders_are_not_merged() =>
         Assert.Equal(
             "base=http://a.corp Production=http://b.corp",
-            Show(
-                View(
+            FormatValues(
+                CreateView(
                     ("a/appsettings.json", """{"A":"http://a.corp"}"""),
                     ("b/appsettings.Production.json", """{"A":"http://b.corp"}""")
                 ),
@@ -98,10 +105,10 @@ public sealed class ConfigurationViewTests
         );
 
     [Fact]
-    public void Broken_and_other_files_are_left_out() =>
+    public void Malformed_and_unrelated_files_are_skipped() =>
         Assert.Empty(
-            View(("package.json", """{"A":"x"}"""), ("launchSettings.json", """{"A":"x"}"""), ("appsettings.json", "{"))
-                .Lookup("A")
+            CreateView(("package.json", """{"A":"x"}"""), ("launchSettings.json", """{"A":"x"}"""), ("appsettings.json", "{"))
+                .GetValues("A")
         );
 
     [Theory]
@@ -109,7 +116,7 @@ public sealed class ConfigurationViewTests
     [InlineData("/x/appsettings.Production.json", "Production", false)]
     [InlineData("Shop.Api.settings.json", null, true)]
     [InlineData("Shop.Api.settings.Staging.json", "Staging", true)]
-    public void Names_tell_environment_and_kind(string path, string? environment, bool isAppSpecific) =>
+    public void The_file_name_determines_the_environment_and_kind(string path, string? environment, bool isAppSpecific) =>
         Assert.Equal(new ConfigurationFileName(environment, isAppSpecific), ConfigurationFileName.Parse(path));
 
     [Theory]
@@ -117,5 +124,5 @@ public sealed class ConfigurationViewTests
     [InlineData("appsettingsx.json")]
     [InlineData("appsettings.yaml")]
     [InlineData("local.settingsfoo.json")]
-    public void Other_names_are_no_configuration(string path) => Assert.Null(ConfigurationFileName.Parse(path));
+    public void Files_with_other_names_are_not_configuration_files(string path) => Assert.Null(ConfigurationFileName.Parse(path));
 }

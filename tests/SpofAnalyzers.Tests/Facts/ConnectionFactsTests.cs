@@ -22,9 +22,9 @@ public sealed class ConnectionFactsTests
         class OrdersDb(DbContextOptions<OrdersDb> options) : DbContext(options);
         """;
 
-    private static ConnectionFact Single(string source) => Assert.Single(new FactProbe(source).Connections);
+    private static ConnectionFact ExtractSingleFact(string source) => Assert.Single(new FactProbe(source).Connections);
 
-    private static string Show(ConnectionFact f) => $"{f.Server} {f.Name} {f.Address.Key ?? f.Address.Text ?? "?"}";
+    private static string Format(ConnectionFact f) => $"{f.Server} {f.Name} {f.Address.Key ?? f.Address.Text ?? "?"}";
 
     [Theory]
     [InlineData(
@@ -94,8 +94,8 @@ public sealed class ConnectionFactsTests
         "var f = new ConnectionFactory(); var c = await f.CreateConnectionAsync(AmqpTcpEndpoint.ParseMultiple(builder.Configuration[\"Rabbit:Hosts\"]!));",
         "RabbitMq Rabbit Rabbit:Hosts"
     )]
-    public void Connections_know_technology_name_and_address(string body, string expected) =>
-        Assert.Equal(expected, Show(Single(Builder + body + Types)));
+    public void Connections_record_technology_name_and_address(string body, string expected) =>
+        Assert.Equal(expected, Format(ExtractSingleFact(Builder + body + Types)));
 
     [Theory]
     [InlineData("o.UseNpgsql(\"Host=pg\")", null, null)]
@@ -107,18 +107,18 @@ public sealed class ConnectionFactsTests
     )]
     [InlineData("o.UseSqlServer(\"Server=db\", p => { p.EnableRetryOnFailure(3); p.CommandTimeout(5); })", 0, 5d)] // On Linux it repeats no lost connection.
     [InlineData("o.UseSqlServer(\"Server=db\", p => p.EnableRetryOnFailure(3, TimeSpan.FromSeconds(1), new[] { 0 }))", 3, null)]
-    public void Retries_and_time_of_a_command_are_read_from_the_options(string use, int? retries, double? seconds)
+    public void Retries_and_command_timeout_are_read_from_the_options(string use, int? retries, double? seconds)
     {
-        var limits = Single(Builder + $"builder.Services.AddDbContext<OrdersDb>(o => {use});" + Types).Limits;
-        Assert.Equal((retries, seconds), (limits.Retries, limits.Seconds));
+        var limits = ExtractSingleFact(Builder + $"builder.Services.AddDbContext<OrdersDb>(o => {use});" + Types).Limits;
+        Assert.Equal((retries, seconds), (limits.Retries, limits.CommandTimeoutSeconds));
     }
 
     [Fact]
     public void A_repository_that_is_created_once_takes_its_argument() =>
         Assert.Equal(
             "SqlServer Repository ConnectionStrings:Orders",
-            Show(
-                Single(
+            Format(
+                ExtractSingleFact(
                     Builder
                         + """
                         builder.Services.AddScoped(_ => new Repository(builder.Configuration.GetConnectionString("Orders")!));
@@ -132,7 +132,7 @@ public sealed class ConnectionFactsTests
         );
 
     [Fact]
-    public void A_repository_that_is_created_twice_connects_to_both() =>
+    public void A_repository_that_is_created_twice_connects_to_both_addresses() =>
         Assert.Equal(
             ["SqlServer Repository Server=a", "SqlServer Repository Server=b"],
             new FactProbe(
@@ -141,11 +141,11 @@ public sealed class ConnectionFactsTests
                     var a = new Repository("Server=a"); Repository b = new("Server=b");
                     class Repository(string connection) { public void M() { using var c = new Microsoft.Data.SqlClient.SqlConnection(connection); } }
                     """
-            ).Connections.Select(Show)
+            ).Connections.Select(Format)
         );
 
     [Fact]
-    public void A_reader_of_settings_that_is_given_sections_reads_each() =>
+    public void A_settings_reader_that_is_passed_several_sections_reads_each() =>
         Assert.Equal(
             ["RabbitMq In In:Host", "RabbitMq Out Out:Host"],
             new FactProbe(
@@ -155,18 +155,18 @@ public sealed class ConnectionFactsTests
                     RabbitMQ.Client.ConnectionFactory Open(string section) => Make(builder.Configuration.GetSection(section));
                     static RabbitMQ.Client.ConnectionFactory Make(IConfigurationSection section) => new() { HostName = section["Host"]! };
                     """
-            ).Connections.Select(Show)
+            ).Connections.Select(Format)
         );
 
     [Theory]
     [InlineData("new List<string> { builder.Configuration[\"Bus:Host\"]! }", "RabbitMq Bus Bus:Host")]
     [InlineData("[\"a\", \"b\"]", "RabbitMq RabbitMq a,b")]
     [InlineData("new Bus(\"a\").Hosts", "RabbitMq RabbitMq a")]
-    public void Hosts_that_a_broker_is_given_in_a_list_are_followed(string hosts, string expected) =>
+    public void A_list_of_broker_hosts_is_resolved(string hosts, string expected) =>
         Assert.Equal(
             expected,
-            Show(
-                Single(
+            Format(
+                ExtractSingleFact(
                     Builder
                         + $$"""
                         var connection = await new RabbitMQ.Client.ConnectionFactory().CreateConnectionAsync({{hosts}});
@@ -192,7 +192,7 @@ public sealed class ConnectionFactsTests
         "var text = System.IO.File.ReadAllText(\"data.json\"); System.IO.File.Delete(@\"\\\\.\\pipe\\a\"); System.IO.File.ReadAllText(builder.Configuration[\"File\"]!);"
     )]
     [InlineData("var listener = new System.Net.Sockets.UdpClient(53); var accepted = new System.Net.Sockets.TcpClient();")]
-    public void Look_alikes_and_lazy_ones_are_no_connection(string body)
+    public void Similar_APIs_and_lazy_clients_are_not_connections(string body)
     {
         var source = body.Contains("class", StringComparison.Ordinal) ? Builder + body : Builder + body + Types;
         Assert.Empty(new FactProbe(source).Connections);
@@ -202,8 +202,8 @@ public sealed class ConnectionFactsTests
     public void A_data_source_that_a_context_uses_is_one_connection() =>
         Assert.Equal(
             "PostgreSql PostgreSql Host=pg",
-            Show(
-                Single(
+            Format(
+                ExtractSingleFact(
                     Builder
                         + "var s = Npgsql.NpgsqlDataSource.Create(\"Host=pg\"); builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(s));"
                         + Types
@@ -215,8 +215,8 @@ public sealed class ConnectionFactsTests
     public void A_multiplexer_factory_of_the_cache_is_one_connection() =>
         Assert.Equal(
             "Redis Redis cache",
-            Show(
-                Single(
+            Format(
+                ExtractSingleFact(
                     Builder
                         + "builder.Services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = async () => await ConnectionMultiplexer.ConnectAsync(\"cache\"));"
                 )
@@ -229,7 +229,7 @@ public sealed class ConnectionFactsTests
         var fact = Assert.Single(
             new FactProbe(
                 Builder + "builder.AddNpgsqlDbContext<OrdersDb>(\"ordersdb\");" + Types,
-                libraries: DeclaredLibrary.Of(
+                libraries: DeclaredLibrary.CreateReference(
                     "Aspire.Npgsql",
                     """
                     namespace Microsoft.Extensions.Hosting;
@@ -241,7 +241,7 @@ public sealed class ConnectionFactsTests
                 )
             ).Connections
         );
-        Assert.Equal("PostgreSql OrdersDb ConnectionStrings:ordersdb", Show(fact));
+        Assert.Equal("PostgreSql OrdersDb ConnectionStrings:ordersdb", Format(fact));
         Assert.Equal(["aspire", "retryOnFailure"], fact.Options);
     }
 
@@ -249,8 +249,8 @@ public sealed class ConnectionFactsTests
     public void MassTransit_hosts_are_connections() =>
         Assert.Equal(
             "RabbitMq Rabbit Rabbit:Host",
-            Show(
-                Single(
+            Format(
+                ExtractSingleFact(
                     "using MassTransit;\n"
                         + Builder
                         + """
@@ -261,7 +261,7 @@ public sealed class ConnectionFactsTests
         );
 
     [Fact]
-    public void An_own_method_of_the_name_is_no_member_of_a_library() =>
+    public void A_user_defined_method_with_the_same_name_is_not_a_library_member() =>
         Assert.Empty(
             new FactProbe(
                 """
@@ -293,7 +293,7 @@ public sealed class ConnectionFactsTests
     )]
     [InlineData("var s = new Npgsql.NpgsqlDataSourceBuilder(\"Host=a,b\"); var d = s.BuildMultiHost();", "multiHost")]
     public void Failover_settings_in_code_are_options(string body, string expected) =>
-        Assert.Equal(expected, string.Join(" ", Single(Builder + body + Types).Options));
+        Assert.Equal(expected, string.Join(" ", ExtractSingleFact(Builder + body + Types).Options));
 
     [Theory]
     [InlineData("var m = ConnectionMultiplexer.Connect(\"a\");", "Startup, Request")]
@@ -338,7 +338,10 @@ public sealed class ConnectionFactsTests
     {
         var isTypeOnly =
             body.StartsWith("static", StringComparison.Ordinal) || body.StartsWith("class", StringComparison.Ordinal);
-        Assert.Equal(expected, Single("using System.Threading;\n" + (isTypeOnly ? Head : Builder) + body).Phase.ToString());
+        Assert.Equal(
+            expected,
+            ExtractSingleFact("using System.Threading;\n" + (isTypeOnly ? Head : Builder) + body).Phase.ToString()
+        );
     }
 
     [Theory]
@@ -348,10 +351,10 @@ public sealed class ConnectionFactsTests
         "Request"
     )]
     [InlineData("app.MapGet(\"/migrate\", (OrdersDb db) => db.Database.Migrate());", "Request")]
-    public void A_migration_at_the_start_needs_the_database_then(string body, string expected) =>
+    public void A_migration_at_startup_makes_the_database_a_startup_dependency(string body, string expected) =>
         Assert.Equal(
             expected,
-            Single(
+            ExtractSingleFact(
                 Builder
                     + "builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(\"Host=pg\")); var app = builder.Build();"
                     + body
@@ -370,10 +373,10 @@ public sealed class ConnectionFactsTests
     [InlineData("app.MapGet(\"/\", (OrdersDb db) => db.SaveChanges());", Sweeper, "Request")]
     [InlineData("", Sweeper + "class Orders(OrdersDb db) { public int M() => db.SaveChanges(); }", "Request")]
     [InlineData("", "", "Request")]
-    public void A_database_that_only_hosted_services_use_is_background_work(string body, string more, string expected) =>
+    public void A_database_that_only_hosted_services_use_is_a_background_dependency(string body, string more, string expected) =>
         Assert.Equal(
             expected,
-            Single(
+            ExtractSingleFact(
                 Builder
                     + "builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(\"Host=pg\")); var app = builder.Build();"
                     + body
@@ -387,10 +390,10 @@ public sealed class ConnectionFactsTests
     [InlineData("", "Background")]
     [InlineData("builder.Services.AddSession();", "Request")]
     [InlineData("builder.Build().MapGet(\"/\", (IDistributedCache c) => c.GetString(\"a\"));", "Request")]
-    public void A_cache_that_only_hosted_services_use_is_background_work(string body, string expected) =>
+    public void A_cache_that_only_hosted_services_use_is_a_background_dependency(string body, string expected) =>
         Assert.Equal(
             expected,
-            Single(
+            ExtractSingleFact(
                 Builder
                     + $$"""
                     builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
@@ -405,10 +408,10 @@ public sealed class ConnectionFactsTests
         );
 
     [Fact]
-    public void In_a_library_other_programs_may_use_the_context_too() =>
+    public void A_context_in_a_library_may_also_be_used_by_other_programs() =>
         Assert.Equal(
             "Request",
-            Single(
+            ExtractSingleFact(
                 Head
                     + """
                     static class Registrations { public static void Add(IServiceCollection s) => s.AddDbContext<OrdersDb>(o => o.UseNpgsql("Host=pg")); }
@@ -441,10 +444,10 @@ public sealed class ConnectionFactsTests
     [InlineData("try { return cache.GetString(\"a\"); } catch (OperationCanceledException) { return null; }", true)]
     [InlineData("return cache.GetString(\"a\");", true)]
     [InlineData("return null;", null)]
-    public void The_caller_of_a_cache_goes_on_only_when_every_use_is_handled(string body, bool? expected) =>
-        Assert.Equal(expected, Single(Cached.Replace("BODY", body, StringComparison.Ordinal)).FailsCaller);
+    public void The_caller_of_a_cache_survives_a_failure_only_if_every_use_is_handled(string body, bool? expected) =>
+        Assert.Equal(expected, ExtractSingleFact(Cached.Replace("BODY", body, StringComparison.Ordinal)).IsCallerFailedByOutage);
 
-    /// <summary>As each was seen to do without Redis.</summary>
+    /// <summary>The expected results were observed by running each call without Redis.</summary>
     [Theory]
     [InlineData("Microsoft.AspNetCore.Http.ISession it", "it.SetString(\"a\", \"b\")", false)]
     [InlineData("Microsoft.AspNetCore.Http.ISession it", "it.LoadAsync()", true)]
@@ -454,30 +457,30 @@ public sealed class ConnectionFactsTests
         false
     )]
     [InlineData("Microsoft.Extensions.Caching.Hybrid.HybridCache it", "it.RemoveAsync(\"a\")", true)]
-    public void Some_calls_on_what_a_cache_keeps_go_on_without_it(string client, string call, bool expected) =>
+    public void Some_cache_backed_calls_succeed_without_the_cache(string client, string call, bool expected) =>
         Assert.Equal(
             expected,
-            Single(
+            ExtractSingleFact(
                 "using Microsoft.AspNetCore.Http;\n"
                     + Builder
                     + $$"""
                     builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
                     class Prices({{client}}) { public object? Use() { {{call}}; return null; } }
                     """
-            ).FailsCaller
+            ).IsCallerFailedByOutage
         );
 
     [Fact]
     public void A_message_to_a_hub_fails_without_its_backplane() =>
         Assert.True(
-            Single(
+            ExtractSingleFact(
                 "using Microsoft.AspNetCore.SignalR;\n"
                     + Builder
                     + """
                     builder.Services.AddSignalR().AddStackExchangeRedis("cache:6379");
                     class Prices(IHubContext<Hub> hub) { public System.Threading.Tasks.Task Tell() => hub.Clients.All.SendAsync("new"); }
                     """
-            ).FailsCaller
+            ).IsCallerFailedByOutage
         );
 
     [Theory]
@@ -485,16 +488,16 @@ public sealed class ConnectionFactsTests
     [InlineData("db.StringSet(\"a\", 1, flags: CommandFlags.FireAndForget | CommandFlags.DemandMaster);", false)]
     [InlineData("db.StringSet(\"a\", 1, flags: CommandFlags.DemandMaster);", true)]
     [InlineData("db.StringSet(\"a\", 1);", true)]
-    public void Nobody_waits_for_a_command_that_is_fired_and_forgotten(string body, bool expected) =>
+    public void A_fire_and_forget_command_does_not_fail_its_caller(string body, bool expected) =>
         Assert.Equal(
             expected,
-            Single(
+            ExtractSingleFact(
                 Builder
                     + $$"""
                     var multiplexer = ConnectionMultiplexer.Connect("cache:6379,abortConnect=false");
                     class Prices(IDatabase db) { public void Write() { {{body}} } }
                     """
-            ).FailsCaller
+            ).IsCallerFailedByOutage
         );
 
     [Theory]
@@ -505,7 +508,7 @@ public sealed class ConnectionFactsTests
     public void A_context_fails_its_caller_when_one_use_has_no_handler(string body, bool? expected) =>
         Assert.Equal(
             expected,
-            Single(
+            ExtractSingleFact(
                 "using System.Linq;\n"
                     + Builder
                     + $$"""
@@ -514,21 +517,21 @@ public sealed class ConnectionFactsTests
                     class Orders(OrdersDb db) { public int M() { {{body}} } }
                     """
                     + Types
-            ).FailsCaller
+            ).IsCallerFailedByOutage
         );
 
     [Theory]
     [InlineData("using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\");", true)]
     [InlineData("try { using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\"); } catch (Exception) { }", false)]
     [InlineData("Action a = () => { using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\"); };", null)]
-    public void A_connection_that_is_opened_on_the_spot_fails_its_caller(string body, bool? expected) =>
-        Assert.Equal(expected, Single(Head + "class R { void M() { " + body + " } }").FailsCaller);
+    public void A_directly_opened_connection_fails_its_caller(string body, bool? expected) =>
+        Assert.Equal(expected, ExtractSingleFact(Head + "class R { void M() { " + body + " } }").IsCallerFailedByOutage);
 
     [Fact]
-    public void Settings_in_a_method_passed_by_name_are_options() =>
+    public void Settings_in_a_method_group_are_read_as_options() =>
         Assert.Equal(
             ["retryOnFailure"],
-            Single(
+            ExtractSingleFact(
                 Builder
                     + """
                     builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(builder.Configuration["Db"], Configure));
@@ -539,7 +542,7 @@ public sealed class ConnectionFactsTests
         );
 
     [Fact]
-    public void Shapes_of_the_reference_applications_are_read()
+    public void Code_patterns_from_the_reference_applications_are_recognized()
     {
         var facts = new FactProbe(
             Head
@@ -571,7 +574,7 @@ public sealed class ConnectionFactsTests
         ).Connections;
         Assert.Equal(
             ["Redis ConnectionString ConnectionString", "RabbitMq EventBusConnection EventBusConnection"],
-            facts.Select(Show)
+            facts.Select(Format)
         );
         Assert.All(facts, f => Assert.Equal(UsePhase.Request, f.Phase));
     }
@@ -589,13 +592,13 @@ public sealed class ConnectionFactsTests
         "builder.Services.AddDbContext<OrdersDb>(o => { if (builder.Environment.IsDevelopment()) o.UseSqlServer(\"Server=a\"); });",
         true
     )]
-    public void Development_branches_are_known(string body, bool expected) =>
-        Assert.Equal(expected, Single(Builder + body + Types).IsDevelopmentOnly);
+    public void Development_branches_are_recognized(string body, bool expected) =>
+        Assert.Equal(expected, ExtractSingleFact(Builder + body + Types).IsDevelopmentOnly);
 
     [Fact]
     public void Design_time_factories_never_run_in_production() =>
         Assert.True(
-            Single(
+            ExtractSingleFact(
                 Head
                     + """
                     using Microsoft.EntityFrameworkCore.Design;
@@ -609,15 +612,15 @@ public sealed class ConnectionFactsTests
         );
 
     [Fact]
-    public void Counts_say_how_many_candidates_were_bound()
+    public void Statistics_count_the_bound_candidates()
     {
         var probe = new FactProbe(Builder + "var m = ConnectionMultiplexer.Connect(\"a\");");
-        var extracted = ConnectionFacts.Extract(probe.Context, [probe.Tree], TestContext.Current.CancellationToken);
-        Assert.Equal((1, 1), (extracted.Candidates, extracted.Bound));
+        var extracted = ConnectionExtractor.Extract(probe.Context, [probe.Tree], TestContext.Current.CancellationToken);
+        Assert.Equal((1, 1), (extracted.CandidateCount, extracted.BoundCount));
     }
 
     [Fact]
-    public void A_name_is_no_fact_in_the_compiler_and_one_where_the_packages_are_told()
+    public void An_unresolved_type_name_is_a_fact_only_if_the_package_references_are_provided()
     {
         var probe = new FactProbe("class Empty;");
         var tree = CSharpSyntaxTree.ParseText(
@@ -632,14 +635,14 @@ public sealed class ConnectionFactsTests
         );
         var tool = new FactContext(compiler.Compilation, ConfigurationView.Empty, FactOptions.Default)
         {
-            PackagesReferenced = [],
+            ReferencedPackageIds = [],
         };
 
-        var silent = ConnectionFacts.Extract(compiler, [tree], TestContext.Current.CancellationToken);
-        var told = ConnectionFacts.Extract(tool, [tree], TestContext.Current.CancellationToken);
+        var silent = ConnectionExtractor.Extract(compiler, [tree], TestContext.Current.CancellationToken);
+        var told = ConnectionExtractor.Extract(tool, [tree], TestContext.Current.CancellationToken);
 
-        Assert.Equal((0, 1, 0, 0), (silent.Facts.Count, silent.Candidates, silent.Bound, silent.MatchedByName));
-        Assert.Equal((1, 1, 0, 1), (told.Facts.Count, told.Candidates, told.Bound, told.MatchedByName));
+        Assert.Equal((0, 1, 0, 0), (silent.Facts.Count, silent.CandidateCount, silent.BoundCount, silent.MatchedByNameCount));
+        Assert.Equal((1, 1, 0, 1), (told.Facts.Count, told.CandidateCount, told.BoundCount, told.MatchedByNameCount));
         Assert.True(told.Facts[0].IsMatchedByName);
     }
 }

@@ -4,8 +4,8 @@ namespace SpofAnalyzers.Tests.Facts;
 
 public sealed class DevelopmentOnlyTests
 {
-    private static bool Covers(string body, params string[] symbols) =>
-        DevelopmentOnly.Covers(
+    private static bool IsDevelopmentOnly(string body, params string[] symbols) =>
+        DevelopmentOnlyCode.IsDevelopmentOnly(
             Assert.Single(
                 new FactProbe(
                     "var builder = WebApplication.CreateBuilder(args); var env = builder.Environment; var flag = args.Length > 0;\n"
@@ -27,7 +27,7 @@ public sealed class DevelopmentOnlyTests
     [InlineData("if (!env.IsDevelopment()) return; Sink.Use(1);")]
     [InlineData("if (Environment.GetEnvironmentVariable(\"ASPNETCORE_ENVIRONMENT\") == \"Development\") Sink.Use(1);")]
     [InlineData("if (env.IsDevelopment()) { Action a = () => Sink.Use(1); a(); }")]
-    public void Code_behind_an_environment_check_is_covered(string body) => Assert.True(Covers(body));
+    public void Code_behind_an_environment_check_is_development_only(string body) => Assert.True(IsDevelopmentOnly(body));
 
     [Theory]
     [InlineData("Sink.Use(1);")]
@@ -40,15 +40,15 @@ public sealed class DevelopmentOnlyTests
     [InlineData("if (env.IsDevelopment()) { } Sink.Use(1);")]
     [InlineData("if (env.IsDevelopment()) return; Sink.Use(1);")]
     [InlineData("if (flag) Sink.Use(1);")]
-    public void Other_code_is_not(string body) => Assert.False(Covers(body));
+    public void Other_code_is_not_development_only(string body) => Assert.False(IsDevelopmentOnly(body));
 
     [Fact]
-    public void Debug_blocks_are_covered()
+    public void Debug_blocks_are_development_only()
     {
-        Assert.True(Covers("#if DEBUG\nSink.Use(1);\n#endif", "DEBUG"));
-        Assert.True(Covers("#if !DEBUG\n#else\nSink.Use(1);\n#endif", "DEBUG"));
-        Assert.False(Covers("#if DEBUG\n#endif\nSink.Use(1);", "DEBUG"));
-        Assert.False(Covers("#if DEBUG\n#else\nSink.Use(1);\n#endif"));
-        Assert.False(Covers("#if NET8_0\nSink.Use(1);\n#endif", "NET8_0"));
+        Assert.True(IsDevelopmentOnly("#if DEBUG\nSink.Use(1);\n#endif", "DEBUG"));
+        Assert.True(IsDevelopmentOnly("#if !DEBUG\n#else\nSink.Use(1);\n#endif", "DEBUG"));
+        Assert.False(IsDevelopmentOnly("#if DEBUG\n#endif\nSink.Use(1);", "DEBUG"));
+        Assert.False(IsDevelopmentOnly("#if DEBUG\n#else\nSink.Use(1);\n#endif"));
+        Assert.False(IsDevelopmentOnly("#if NET8_0\nSink.Use(1);\n#endif", "NET8_0"));
     }
 }

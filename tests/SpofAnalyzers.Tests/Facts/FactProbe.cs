@@ -10,7 +10,9 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Facts;
 
-/// <summary>Compiles a small program and hands out its operations: those passed to <c>Sink.Use</c> are what a test asks about.</summary>
+/// <summary>
+/// Compiles a small program and exposes its operations. Tests inspect the operations that are passed to <c>Sink.Use</c>.
+/// </summary>
 internal sealed class FactProbe
 {
     private const string Prelude = """
@@ -58,32 +60,34 @@ internal sealed class FactProbe
     /// <summary>The operations passed to <c>Sink.Use</c>, in order.</summary>
     public IReadOnlyList<IOperation> Used =>
         [
-            .. TreeNames
-                .NamesInFile(Tree, TestContext.Current.CancellationToken)
-                .Calls("Use")
-                .Select(c => ((IInvocationOperation)Context.Model(Tree).GetOperation(c)!).Arguments[0].Value),
+            .. SyntaxNameIndex
+                .Get(Tree, TestContext.Current.CancellationToken)
+                .GetCalls("Use")
+                .Select(c => ((IInvocationOperation)Context.GetSemanticModel(Tree).GetOperation(c)!).Arguments[0].Value),
         ];
 
     public IReadOnlyList<ConnectionFact> Connections =>
-        ConnectionFacts.Extract(Context, [Tree], TestContext.Current.CancellationToken).Facts;
+        ConnectionExtractor.Extract(Context, [Tree], TestContext.Current.CancellationToken).Facts;
 
-    /// <summary>The rows of the table that the program connects by.</summary>
+    /// <summary>The library table rows that the program's connections match.</summary>
     public IEnumerable<Library> Libraries =>
         Tree.GetRoot()
             .DescendantNodes()
-            .Select(n => Context.Model(Tree).GetOperation(n))
+            .Select(n => Context.GetSemanticModel(Tree).GetOperation(n))
             .Select(o =>
                 o switch
                 {
-                    IInvocationOperation call => Context.Options.Models.Connection(call.TargetMethod),
-                    IObjectCreationOperation { Constructor: { } constructor } => Context.Options.Models.Connection(constructor),
+                    IInvocationOperation call => Context.Options.Models.FindConnectionApi(call.TargetMethod),
+                    IObjectCreationOperation { Constructor: { } constructor } => Context.Options.Models.FindConnectionApi(
+                        constructor
+                    ),
                     _ => null,
                 }
             )
             .OfType<ClientApi>()
             .Select(a => a.Library);
 
-    public static AddressFact Address(string source)
+    public static AddressFact ResolveAddress(string source)
     {
         var probe = new FactProbe(source);
         return ValueFlow.ResolveAddress(Assert.Single(probe.Used), probe.Context, TestContext.Current.CancellationToken);

@@ -9,10 +9,7 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Facts;
 
-/// <summary>
-/// Facts are looked for by name before anything is bound. Here everything is bound, and what is found must be the same: the names leave
-/// nothing out.
-/// </summary>
+/// <summary>Verifies that filtering by name before binding finds the same facts as binding all code.</summary>
 public sealed class PrefilterTests
 {
     private const string Prelude = """
@@ -66,18 +63,18 @@ public sealed class PrefilterTests
     public static TheoryData<string> Samples =>
         [
             .. Directory
-                .EnumerateFiles(Checkout.Folder("samples"), "*.csproj", SearchOption.AllDirectories)
-                .Select(p => Path.GetRelativePath(Checkout.Folder("samples"), Path.GetDirectoryName(p)!))
+                .EnumerateFiles(Checkout.GetFolder("samples"), "*.csproj", SearchOption.AllDirectories)
+                .Select(p => Path.GetRelativePath(Checkout.GetFolder("samples"), Path.GetDirectoryName(p)!))
                 .Order(StringComparer.Ordinal),
         ];
 
     [Theory]
     [MemberData(nameof(Samples))]
-    public void Names_leave_nothing_out_of_a_sample(string project) =>
+    public void The_name_filter_misses_nothing_in_a_sample(string project) =>
         Compare(
             [
                 .. Directory
-                    .EnumerateFiles(Path.Combine(Checkout.Folder("samples"), project), "*.cs", SearchOption.AllDirectories)
+                    .EnumerateFiles(Path.Combine(Checkout.GetFolder("samples"), project), "*.cs", SearchOption.AllDirectories)
                     .Where(f =>
                         !f.Contains(Path.DirectorySeparatorChar + "obj" + Path.DirectorySeparatorChar, StringComparison.Ordinal)
                     )
@@ -88,7 +85,7 @@ public sealed class PrefilterTests
         );
 
     [Fact]
-    public void Names_leave_nothing_out_of_awkward_code() => Compare([Awkward], isWhole: true);
+    public void The_name_filter_misses_nothing_in_unusual_code() => Compare([Awkward], isWhole: true);
 
     [Theory]
     [InlineData(
@@ -103,7 +100,7 @@ public sealed class PrefilterTests
         "public class Base : HttpClient { } static class Make { public static Base One() => new(); }",
         "class User { public Task<HttpResponseMessage> Get() => Make.One().DeleteAsync(\"http://b/\"); }"
     )]
-    public void Names_leave_nothing_out_where_another_file_gives_a_client_its_name(string one, string other) =>
+    public void The_name_filter_misses_nothing_when_another_file_names_a_client(string one, string other) =>
         Compare([one, other], isWhole: true);
 
     private static void Compare(string[] sources, bool isWhole)
@@ -128,16 +125,16 @@ public sealed class PrefilterTests
         }
 
         var context = new FactContext(compilation, ConfigurationView.Empty, FactOptions.Default);
-        var operations = trees.SelectMany(t => All(t, context)).ToArray();
+        var operations = trees.SelectMany(t => GetAllOperations(t, context)).ToArray();
         Assert.NotEmpty(operations);
 
         Assert.Equal(
-            Places(operations.Select(o => ConnectionFacts.From(o, context, cancellation)?.Location)),
-            Places(ConnectionFacts.Extract(context, trees, cancellation).Facts.Select(f => f.Location))
+            FormatLocations(operations.Select(o => ConnectionExtractor.TryCreateFact(o, context, cancellation)?.Location)),
+            FormatLocations(ConnectionExtractor.Extract(context, trees, cancellation).Facts.Select(f => f.Location))
         );
         Assert.Equal(
-            Places(operations.Select(o => EndpointSinks.SinkOfOperation(o, context, cancellation)?.Location)),
-            Places(EndpointSinks.Extract(context, trees, cancellation).Select(s => s.Location))
+            FormatLocations(operations.Select(o => EndpointSinks.FindSink(o, context, cancellation)?.Location)),
+            FormatLocations(EndpointSinks.Extract(context, trees, cancellation).Select(s => s.Location))
         );
         Assert.Equal(
             [],
@@ -145,15 +142,15 @@ public sealed class PrefilterTests
         );
     }
 
-    /// <summary>Every operation of a file, bound.</summary>
-    private static IEnumerable<IOperation> All(SyntaxTree tree, FactContext context)
+    /// <summary>Binds a file and returns all of its operations.</summary>
+    private static IEnumerable<IOperation> GetAllOperations(SyntaxTree tree, FactContext context)
     {
         var seen = new HashSet<IOperation>();
         foreach (var node in tree.GetRoot().DescendantNodes())
         {
             if (
                 node is InvocationExpressionSyntax or BaseObjectCreationExpressionSyntax or AssignmentExpressionSyntax
-                && context.Model(tree).GetOperation(node) is { } operation
+                && context.GetSemanticModel(tree).GetOperation(node) is { } operation
                 && seen.Add(operation)
             )
             {
@@ -162,7 +159,7 @@ public sealed class PrefilterTests
         }
     }
 
-    private static string[] Places(IEnumerable<Location?> locations) =>
+    private static string[] FormatLocations(IEnumerable<Location?> locations) =>
         [
             .. locations
                 .OfType<Location>()
@@ -174,8 +171,8 @@ public sealed class PrefilterTests
     private static bool IsHttp(IOperation operation, FactContext context) =>
         operation switch
         {
-            IObjectCreationOperation creation => context.Is(creation.Type, HttpMethods.HttpClient),
-            IInvocationOperation { TargetMethod: var method } call => HttpMethods.IsCall(call, context)
+            IObjectCreationOperation creation => context.IsType(creation.Type, HttpClientMethods.HttpClientTypeName),
+            IInvocationOperation { TargetMethod: var method } call => HttpClientMethods.IsRequestCall(call, context)
                 || (
                     method.Name == "AddHttpClient" && method.ContainingType.Name == "HttpClientFactoryServiceCollectionExtensions"
                 )
@@ -187,22 +184,18 @@ public sealed class PrefilterTests
             ISimpleAssignmentOperation
             {
                 Target: IPropertyReferenceOperation { Property: { Name: "BaseAddress" or "Timeout" } property }
-            } => context.Is(property.ContainingType, HttpMethods.HttpClient),
+            } => context.IsType(property.ContainingType, HttpClientMethods.HttpClientTypeName),
             _ => false,
         };
 
     private static bool IsMentioned(IOperation operation, FactContext context, CancellationToken cancellation)
     {
-        var mentions = HttpMentions.MentionsInFile(
-            operation.Syntax.SyntaxTree,
-            ClientTypeNames.NamesInCompilation(context, cancellation),
-            cancellation
-        );
+        var mentions = HttpMentions.Get(operation.Syntax.SyntaxTree, HttpClientAliases.Get(context, cancellation), cancellation);
         return mentions
             .Registrations.Concat(mentions.Constructions)
             .Concat(mentions.Calls)
             .Concat(mentions.Settings)
-            .Concat(mentions.Wrappers)
+            .Concat(mentions.DefaultsCalls)
             .Any(operation.Syntax.Span.Contains);
     }
 }

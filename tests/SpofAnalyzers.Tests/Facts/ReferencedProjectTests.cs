@@ -7,7 +7,7 @@ using SpofAnalyzers.Tests.Http;
 
 namespace SpofAnalyzers.Tests.Facts;
 
-/// <summary>A program whose references are projects, as in the IDE, where their source can be followed.</summary>
+/// <summary>Tests programs with project references whose source is available, as in the IDE.</summary>
 public sealed class ReferencedProjectTests
 {
     private const string Shop = """
@@ -20,7 +20,7 @@ public sealed class ReferencedProjectTests
         class StripeGateway(HttpClient http) { public async Task Charge() => (await http.PostAsync("v1", null)).EnsureSuccessStatusCode(); }
         """;
 
-    private static string Defaults(string body) =>
+    private static string CreateDefaultsSource(string body) =>
         $$"""
             public static class Defaults
             {
@@ -28,7 +28,7 @@ public sealed class ReferencedProjectTests
             }
             """;
 
-    private static Task<System.Collections.Immutable.ImmutableArray<Diagnostic>> Run(
+    private static Task<System.Collections.Immutable.ImmutableArray<Diagnostic>> RunAsync(
         DiagnosticAnalyzer analyzer,
         string program,
         MetadataReference library
@@ -37,19 +37,21 @@ public sealed class ReferencedProjectTests
     [Theory]
     [InlineData("builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());", 0)]
     [InlineData("builder.Services.AddHealthChecks();", 1)]
-    public async Task The_body_of_a_wrapper_decides_where_it_is_at_hand_and_its_name_where_it_is_not(string body, int reported)
+    public async Task A_wrapper_is_classified_by_its_body_if_available_and_otherwise_by_its_name(string body, int reported)
     {
         Assert.Equal(
             reported,
             (
-                await Run(
+                await RunAsync(
                     new Spof3001Analyzer(),
                     Shop,
-                    ClientCode.Compile("Platform", [Defaults(body)], []).ToMetadataReference()
+                    ClientCode.Compile("Platform", [CreateDefaultsSource(body)], []).ToMetadataReference()
                 )
             ).Length
         );
-        Assert.Empty(await Run(new Spof3001Analyzer(), Shop, ClientCode.Library("Platform", Defaults(body))));
+        Assert.Empty(
+            await RunAsync(new Spof3001Analyzer(), Shop, ClientCode.CompileLibrary("Platform", CreateDefaultsSource(body)))
+        );
     }
 
     [Fact]
@@ -61,7 +63,7 @@ public sealed class ReferencedProjectTests
             []
         );
         var found = Assert.Single(
-            await Run(
+            await RunAsync(
                 new Spof1001Analyzer(),
                 """
                 var http = new HttpClient();
@@ -77,7 +79,7 @@ public sealed class ReferencedProjectTests
     }
 
     [Fact]
-    public async Task What_another_project_registers_is_reported_there_and_not_in_the_program()
+    public async Task A_registration_in_another_project_is_reported_only_in_that_project()
     {
         const string Registration = """
             public class StripeGateway(HttpClient http) { public async Task Charge() => (await http.PostAsync("v1", null)).EnsureSuccessStatusCode(); }
@@ -93,7 +95,7 @@ public sealed class ReferencedProjectTests
             StringComparison.Ordinal
         );
         Assert.Empty(
-            await Run(
+            await RunAsync(
                 new Spof3001Analyzer(),
                 program[..program.IndexOf("class StripeGateway", StringComparison.Ordinal)],
                 ClientCode.Compile("Platform", [Registration], []).ToMetadataReference()
@@ -109,7 +111,7 @@ public sealed class ReferencedProjectTests
     [Theory]
     [InlineData("Hosts.Rates", 2)]
     [InlineData("\"https://rates.contoso-bank.com\"", 1)]
-    public void A_file_of_another_project_is_bound_only_where_a_fact_leads_to_it(string address, int bound)
+    public void A_file_of_another_project_is_bound_only_if_a_fact_refers_to_it(string address, int bound)
     {
         var library = ClientCode.Compile(
             "Platform",
@@ -128,6 +130,6 @@ public sealed class ReferencedProjectTests
         );
         var context = new FactContext(program, ConfigurationView.Empty, FactOptions.Default);
         Assert.Single(FactExtractor.Extract(context, [program.SyntaxTrees[0]], TestContext.Current.CancellationToken).Clients);
-        Assert.Equal(bound, context.BoundFiles);
+        Assert.Equal(bound, context.SemanticModelCount);
     }
 }

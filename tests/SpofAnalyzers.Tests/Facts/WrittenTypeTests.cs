@@ -29,7 +29,7 @@ public sealed class WrittenTypeTests
     [InlineData("class C { System.Func<Near, int> f = delegate (Near x) { return x.Go(); }; }", "Near")]
     [InlineData("class C { int M() { return In(new()); int In(Near x) => x.Go(); } }", "Near")]
     [InlineData("class C { int M(Near x) { System.Func<Far, int> f = (Far x) => 1; return x.Go(); } }", "Near")]
-    public void A_declaration_in_sight_tells_the_type_that_the_compiler_finds(string source, string expected)
+    public void A_declaration_in_scope_gives_the_same_type_as_the_compiler(string source, string expected)
     {
         var (written, bound) = Read(source);
         Assert.Equal(expected, written);
@@ -52,7 +52,7 @@ public sealed class WrittenTypeTests
     [InlineData("class C<Near> where Near : Far { int M(Near x) => x.Go(); }")]
     [InlineData("class C { int M<Near>(Near x) where Near : Far => x.Go(); }")]
     [InlineData("class C { Near value = new(); Far P { set { value.Go(); } } }")]
-    public void What_may_be_another_variable_is_left_to_the_compiler(string source)
+    public void An_ambiguous_variable_is_left_to_the_compiler(string source)
     {
         var (written, bound) = Read(source);
         Assert.Null(written);
@@ -67,7 +67,9 @@ public sealed class WrittenTypeTests
         Assert.Equal("Far", bound);
     }
 
-    /// <summary>What the syntax says of the last <c>….Go()</c>, and the type whose method the compiler calls there.</summary>
+    /// <summary>
+    /// Returns the receiver type of the last <c>….Go()</c> call as inferred from syntax and as bound by the compiler.
+    /// </summary>
     private static (string? Written, string? Bound) Read(string source, string usings = "")
     {
         var tree = CSharpSyntaxTree.ParseText(
@@ -99,7 +101,9 @@ public sealed class WrittenTypeTests
             exactMatch: false
         );
         return (
-            WrittenType.TypeOfName((IdentifierNameSyntax)((MemberAccessExpressionSyntax)call.Expression).Expression),
+            DeclaredTypeLookup.FindDeclaredTypeName(
+                (IdentifierNameSyntax)((MemberAccessExpressionSyntax)call.Expression).Expression
+            ),
             operation.TargetMethod.ContainingType.Name
         );
     }

@@ -32,9 +32,9 @@ public sealed class CallerChainTests
         nameof(CallOutcome.Substitutes),
         false
     )]
-    public void Only_a_caller_that_reaches_the_method_counts(string caller, string outcome, bool isRetried)
+    public void Only_callers_that_reach_the_method_affect_the_outcome(string caller, string outcome, bool isRetried)
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             $$"""
             interface IHandler<T> { Task Handle(); }
             class Rates : IHandler<int> { public Task Handle() => new HttpClient().GetStringAsync("https://rates.acme.com/"); }
@@ -42,6 +42,6 @@ public sealed class CallerChainTests
             """
         );
         var call = Assert.Single(client.Calls);
-        Assert.Equal((outcome, isRetried), (call.Outcome.ToString(), call.IsPiped));
+        Assert.Equal((outcome, isRetried), (call.Outcome.ToString(), call.IsInResiliencePipeline));
     }
 }

@@ -29,7 +29,7 @@ public sealed class CallersTests
     public void Known_callers_are_found_by_symbol(string program, string expected)
     {
         var (callers, method) = Compile(program);
-        Assert.Equal(expected, string.Join(" ", callers.FindKnown(method, Token).Select(c => c.Syntax)));
+        Assert.Equal(expected, string.Join(" ", callers.FindKnownCalls(method, Token).Select(c => c.Syntax)));
     }
 
     [Theory]

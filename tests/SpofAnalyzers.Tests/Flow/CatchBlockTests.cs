@@ -7,7 +7,9 @@ namespace SpofAnalyzers.Tests.Flow;
 /// <summary>A catch block has the same effect around an HTTP call and around a database call.</summary>
 public sealed class CatchBlockTests
 {
-    /// <summary>The code after the try block, and whether the method fails. OUTAGE stands for the exception of the client.</summary>
+    /// <summary>
+    /// The code after the try block, and whether the method fails. OUTAGE is a placeholder for the client's exception type.
+    /// </summary>
     public static TheoryData<string, bool> Handlers =>
         new()
         {
@@ -24,26 +26,26 @@ public sealed class CatchBlockTests
 
     [Theory]
     [MemberData(nameof(Handlers))]
-    public void Around_an_HTTP_call(string handler, bool fails)
+    public void A_catch_block_determines_whether_an_HTTP_failure_propagates(string handler, bool fails)
     {
         var source = CreateSource(
             "await new HttpClient().GetStringAsync(\"https://rates.acme.com/\");",
             handler,
             "HttpRequestException"
         );
-        var outcome = Assert.Single(ClientCode.One(source).Calls).Outcome;
+        var outcome = Assert.Single(ClientCode.ExtractSingleClient(source).Calls).Outcome;
         Assert.NotEqual(CallOutcome.Unknown, outcome);
         Assert.Equal(fails, outcome != CallOutcome.Substitutes);
     }
 
     [Theory]
     [MemberData(nameof(Handlers))]
-    public void Around_a_database_call(string handler, bool fails)
+    public void A_catch_block_determines_whether_a_database_failure_propagates(string handler, bool fails)
     {
         const string Call =
             "await using var connection = new Npgsql.NpgsqlConnection(\"Host=db\"); await connection.OpenAsync();";
         var probe = new FactProbe(CreateSource(Call, handler, "Npgsql.NpgsqlException"));
-        Assert.Equal(fails, Assert.Single(probe.Connections).FailsCaller);
+        Assert.Equal(fails, Assert.Single(probe.Connections).IsCallerFailedByOutage);
     }
 
     [Theory]
@@ -51,7 +53,7 @@ public sealed class CatchBlockTests
     [InlineData("throw new InvalidOperationException(e.Message);", nameof(CallOutcome.Rethrows))]
     public void A_health_check_that_reports_a_failure_does_not_fail(string handler, string outcome)
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             $$"""
             using Microsoft.Extensions.Diagnostics.HealthChecks;
             class RatesCheck

@@ -21,7 +21,7 @@ public sealed class CodePhaseTests
         "Startup",
         true
     )]
-    public void All_call_paths_decide(string statements, string phase, bool isInitialization)
+    public void The_phase_is_determined_from_all_call_paths(string statements, string phase, bool isInitialization)
     {
         var probe = new FactProbe(
             $"var builder = WebApplication.CreateBuilder(); var app = builder.Build(); {statements} void Work() => Sink.Use(0);"

@@ -14,7 +14,7 @@ public sealed class CutShortTests
     [InlineData(10, 5, true)]
     [InlineData(10, 11, false)]
     [InlineData(FlowLimits.MaxSteps * 2, FlowLimits.MaxSteps + 1, null)]
-    public void A_search_of_a_cycle_ends(int length, int wanted, bool? found) =>
+    public void A_search_through_a_cycle_terminates(int length, int wanted, bool? found) =>
         Assert.Equal(found, new FlowSearch<int>([0], node => [(node + 1) % length]).Any(node => node == wanted));
 
     [Theory]
@@ -23,7 +23,7 @@ public sealed class CutShortTests
     [InlineData(BeyondLimit, "catch (HttpRequestException) { }", nameof(CallOutcome.Unknown))]
     public void A_handler_beyond_the_limit_makes_the_outcome_unknown(int calls, string handler, string outcome)
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             $$"""
             class Rates
             {
@@ -41,7 +41,7 @@ public sealed class CutShortTests
     [InlineData(BeyondLimit, null)]
     public void A_builder_that_is_passed_beyond_the_limit_may_get_resilience(int calls, bool? hasRetry)
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             $$"""
             static class Setup
             {
@@ -59,7 +59,7 @@ public sealed class CutShortTests
     [InlineData(BeyondLimit, null)]
     public void An_address_beyond_the_limit_is_unknown_with_a_reason(int locals, string? text)
     {
-        var address = FactProbe.Address(
+        var address = FactProbe.ResolveAddress(
             $"var v0 = \"https://rates.acme.com/\"; {Repeat(locals, i => $"var v{i + 1} = v{i};")} Sink.Use(v{locals});"
         );
         Assert.Equal((text, text is null), (address.Text, address.UnknownReason is not null));

@@ -5,16 +5,16 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Flow;
 
-/// <summary>A limit of depth exists only in Flow. Parsers of text are exempt.</summary>
+/// <summary>Verifies that depth limits exist only in the Flow namespace. Text parsers are exempt.</summary>
 public sealed class FlowLimitsTests
 {
     private static readonly string[] ExemptFolders = ["Flow", "Text", "bin", "obj"];
     private static readonly string[] LimitWords = ["depth", "hop", "hops", "steps", "callers", "nesting", "levels", "fuel"];
 
     [Fact]
-    public void No_code_outside_of_Flow_limits_a_walk()
+    public void No_code_outside_of_Flow_limits_traversal_depth()
     {
-        var root = Checkout.Folder("src", "SpofAnalyzers");
+        var root = Checkout.GetFolder("src", "SpofAnalyzers");
         var limits =
             from folder in Directory.GetDirectories(root)
             where !ExemptFolders.Contains(Path.GetFileName(folder))
@@ -56,7 +56,7 @@ public sealed class FlowLimitsTests
             )
             .Select(node => node.ToString());
 
-    private static bool IsLimitName(string name) => KeyWords.SplitIntoWords(name).Any(LimitWords.Contains);
+    private static bool IsLimitName(string name) => NameTokenizer.SplitIntoWords(name).Any(LimitWords.Contains);
 
     private static bool IsCountedRecursion(InvocationExpressionSyntax call) =>
         call.Expression.ToString() == call.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier.Text

@@ -3,8 +3,8 @@ namespace SpofAnalyzers.Tests.Harness;
 /// <summary>Finds files of the repository.</summary>
 internal static class Checkout
 {
-    /// <summary>Full path of a folder, from the root of the repository.</summary>
-    public static string Folder(params string[] path)
+    /// <summary>Returns the full path of a folder, given its path from the repository root.</summary>
+    public static string GetFolder(params string[] path)
     {
         var root = new DirectoryInfo(AppContext.BaseDirectory);
         while (!File.Exists(Path.Combine(root.FullName, "SpofAnalyzers.sln")))

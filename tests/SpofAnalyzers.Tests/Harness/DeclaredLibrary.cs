@@ -4,12 +4,14 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace SpofAnalyzers.Tests.Harness;
 
-/// <summary>A library of which only some declarations are known: an assembly of its name, so that rules see what they would see of the real one.</summary>
+/// <summary>
+/// Compiles a few declarations into a stub assembly with a library's name, so that rules treat it like the real library.
+/// </summary>
 internal static class DeclaredLibrary
 {
     private static readonly ConcurrentDictionary<(string, string), MetadataReference> Made = new();
 
-    public static MetadataReference Of(string assembly, string declarations) =>
+    public static MetadataReference CreateReference(string assembly, string declarations) =>
         Made.GetOrAdd((assembly, declarations), static library =>
         {
             var compilation = CSharpCompilation.Create(

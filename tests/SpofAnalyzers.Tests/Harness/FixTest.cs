@@ -7,8 +7,8 @@ using Microsoft.CodeAnalysis.Testing;
 namespace SpofAnalyzers.Tests.Harness;
 
 /// <summary>
-/// Applies a fix to the places that one rule reports and compares the text. Before and after must compile, the diagnostic must be gone,
-/// and fixing all places at once must give the same.
+/// Applies a fix to the diagnostics of one rule and compares the text. The code must compile before and after, the diagnostic
+/// must be gone, and Fix All must give the same result.
 /// </summary>
 internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<TAnalyzer, TFix, DefaultVerifier>
     where TAnalyzer : DiagnosticAnalyzer, new()
@@ -20,23 +20,29 @@ internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<
     /// <summary>Further source files, before and after the fix.</summary>
     public IReadOnlyList<(string Name, string Before, string After)> Sources { get; init; } = [];
 
-    /// <summary>Libraries that no registry has, by the name of their assembly and the declarations that the case needs.</summary>
+    /// <summary>
+    /// Stubs for libraries that no registry has, each with its assembly name and the declarations that the test needs.
+    /// </summary>
     public IReadOnlyList<(string Assembly, string Declarations)> Libraries { get; init; } = [];
 
-    /// <summary>True where the fix only prepares what the owner must finish: the marks of the fixed program are what is still reported.</summary>
+    /// <summary>
+    /// True if the user must complete the fix. The markup in the fixed program then shows the remaining diagnostics.
+    /// </summary>
     public bool Remains { get; init; }
 
-    /// <param name="before">Program with <c>[|spans|]</c> where the rule reports.</param>
-    /// <param name="after">The fixed program; the same as before, marks included, where no fix may be offered.</param>
+    /// <param name="before">The program, with <c>[|spans|]</c> where the rule reports.</param>
+    /// <param name="after">The fixed program. If no fix is expected, the same text as before, including the markup.</param>
     public async Task VerifyAsync(string before, string after)
     {
-        TestCode = Marked(before);
-        FixedCode = Marked(after);
+        TestCode = AddRuleIdToMarkup(before);
+        FixedCode = AddRuleIdToMarkup(after);
         ReferenceAssemblies = new ReferenceAssemblies("net10.0");
         foreach (var state in new SolutionState[] { TestState, FixedState })
         {
             state.AdditionalReferences.AddRange(ReferenceBag.All);
-            state.AdditionalReferences.AddRange(Libraries.Select(l => DeclaredLibrary.Of(l.Assembly, l.Declarations)));
+            state.AdditionalReferences.AddRange(
+                Libraries.Select(l => DeclaredLibrary.CreateReference(l.Assembly, l.Declarations))
+            );
             state.Sources.Add(("Usings.cs", RuleTest.Usings));
         }
 
@@ -47,8 +53,8 @@ internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<
 
         foreach (var (name, textBefore, textAfter) in Sources)
         {
-            TestState.Sources.Add((name, Marked(textBefore)));
-            FixedState.Sources.Add((name, Marked(textAfter)));
+            TestState.Sources.Add((name, AddRuleIdToMarkup(textBefore)));
+            FixedState.Sources.Add((name, AddRuleIdToMarkup(textAfter)));
         }
 
         foreach (var (path, textBefore, textAfter) in Files)
@@ -68,7 +74,7 @@ internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<
         await RunAsync(TestContext.Current.CancellationToken);
     }
 
-    /// <summary>The analyzer knows many rules: every mark names the one that is meant.</summary>
-    private string Marked(string source) =>
+    /// <summary>Adds the rule ID to every marked span, because the analyzer supports many rules.</summary>
+    private string AddRuleIdToMarkup(string source) =>
         source.Replace("[|", "{|" + rule + ":", StringComparison.Ordinal).Replace("|]", "|}", StringComparison.Ordinal);
 }

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Tests.Harness;
 public sealed class HarnessTests
 {
     [Fact]
-    public void Marks_are_cut_out_and_remembered()
+    public void Markup_is_removed_and_its_spans_are_recorded()
     {
         var source = MarkedSource.Parse("a [|b|] {|SPOF1001:c|} {|d|}");
         Assert.Equal("a b c {|d|}", source.Text);
@@ -11,6 +11,6 @@ public sealed class HarnessTests
     }
 
     [Fact]
-    public void Reference_bag_holds_the_libraries() =>
+    public void The_reference_set_contains_the_libraries() =>
         Assert.Contains(ReferenceBag.All, r => r.Display!.EndsWith("Npgsql.dll", StringComparison.Ordinal));
 }

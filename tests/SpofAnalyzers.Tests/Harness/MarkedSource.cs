@@ -13,18 +13,20 @@ internal sealed record MarkedSource(string Text, IReadOnlyList<(string? Id, Text
         var open = new Stack<(string? Id, int Start)>();
         for (var i = 0; i < marked.Length; i++)
         {
-            if (At(marked, i, "[|"))
+            if (StartsWithAt(marked, i, "[|"))
             {
                 open.Push((null, text.Length));
                 i++;
             }
-            else if (At(marked, i, "{|SPOF"))
+            else if (StartsWithAt(marked, i, "{|SPOF"))
             {
                 var colon = marked.IndexOf(':', i);
                 open.Push((marked[(i + 2)..colon], text.Length));
                 i = colon;
             }
-            else if (At(marked, i, "|]") || (At(marked, i, "|}") && open.Count > 0 && open.Peek().Id is not null))
+            else if (
+                StartsWithAt(marked, i, "|]") || (StartsWithAt(marked, i, "|}") && open.Count > 0 && open.Peek().Id is not null)
+            )
             {
                 var (id, start) = open.Pop();
                 spans.Add((id, TextSpan.FromBounds(start, text.Length)));
@@ -40,5 +42,6 @@ internal sealed record MarkedSource(string Text, IReadOnlyList<(string? Id, Text
         return new MarkedSource(text.ToString(), [.. spans.OrderBy(s => s.Item2)]);
     }
 
-    private static bool At(string text, int index, string what) => string.CompareOrdinal(text, index, what, 0, what.Length) == 0;
+    private static bool StartsWithAt(string text, int index, string what) =>
+        string.CompareOrdinal(text, index, what, 0, what.Length) == 0;
 }

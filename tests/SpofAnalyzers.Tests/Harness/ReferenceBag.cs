@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis;
 
 namespace SpofAnalyzers.Tests.Harness;
 
-/// <summary>Reference assemblies of the framework, ASP.NET Core and the libraries that the rules know; read once.</summary>
+/// <summary>Loads the reference assemblies of the framework, ASP.NET Core, and the supported libraries once.</summary>
 internal static class ReferenceBag
 {
     public static ImmutableArray<MetadataReference> All { get; } =
@@ -12,7 +12,7 @@ internal static class ReferenceBag
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
 
-    /// <summary>The framework alone: no library that a rule looks for, except those in the base class library.</summary>
+    /// <summary>The framework assemblies only, without any supported library outside the base class library.</summary>
     public static ImmutableArray<MetadataReference> FrameworkOnly { get; } =
     [.. All.Where(r => r.Display!.Contains("Microsoft.NETCore.App.Ref", StringComparison.Ordinal))];
 }

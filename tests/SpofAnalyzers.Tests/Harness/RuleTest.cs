@@ -8,20 +8,20 @@ using Microsoft.CodeAnalysis.Text;
 namespace SpofAnalyzers.Tests.Harness;
 
 /// <summary>
-/// Runs one analyzer over a complete small program and compares what it reports with the marked spans.
-/// The program must compile; a program without marks must stay silent.
+/// Runs one analyzer on a small, complete program and compares its diagnostics with the marked spans. The program must compile. A
+/// program without markup must have no diagnostics.
 /// </summary>
 internal sealed class RuleTest
 {
     public required DiagnosticAnalyzer Analyzer { get; init; }
 
-    /// <summary>Analyzers that run beside it.</summary>
+    /// <summary>Additional analyzers to run.</summary>
     public ImmutableArray<DiagnosticAnalyzer> Others { get; init; } = [];
 
-    /// <summary>Where the analyzer knows many rules: the one that counts. Null counts all.</summary>
+    /// <summary>The rule to verify if the analyzer supports several, or null to verify all.</summary>
     public string? Rule { get; init; }
 
-    /// <summary>Takes out some of what the analyzer reports.</summary>
+    /// <summary>Suppresses some of the analyzer's diagnostics.</summary>
     public DiagnosticSuppressor? Suppressor { get; init; }
 
     public string AssemblyName { get; init; } = "Shop";
@@ -30,13 +30,17 @@ internal sealed class RuleTest
 
     public ImmutableArray<MetadataReference> References { get; init; } = ReferenceBag.All;
 
-    /// <summary>References besides the framework: projects as the IDE sees them, or assemblies.</summary>
+    /// <summary>References in addition to the framework: project references, as in the IDE, or assemblies.</summary>
     public ImmutableArray<MetadataReference> More { get; init; } = [];
 
-    /// <summary>Libraries that no registry has, by the name of their assembly and the declarations that the case needs.</summary>
+    /// <summary>
+    /// Stubs for libraries that no registry has, each with its assembly name and the declarations that the test needs.
+    /// </summary>
     public IReadOnlyList<(string Assembly, string Declarations)> Libraries { get; init; } = [];
 
-    /// <summary>True for a program of which a library is missing, as the tool reads it when packages were not restored: it does not compile.</summary>
+    /// <summary>
+    /// True if the program does not compile because a library is missing, as when the tool reads a project that was not restored.
+    /// </summary>
     public bool LacksLibrary { get; init; }
 
     /// <summary>Additional files, such as ("appsettings.json", "{ … }").</summary>
@@ -45,7 +49,7 @@ internal sealed class RuleTest
     /// <summary>Lines of a global analyzer configuration, such as "spof.allowed_hosts = a.example".</summary>
     public IReadOnlyList<string> Options { get; init; } = [];
 
-    /// <summary>Global usings of the web SDK, so that cases read as real code does.</summary>
+    /// <summary>The global usings of the web SDK, so that test programs look like real code.</summary>
     internal const string Usings = """
         global using System;
         global using System.Collections.Generic;
@@ -65,7 +69,7 @@ internal sealed class RuleTest
         global using Microsoft.Extensions.Logging;
         """;
 
-    /// <summary>Runs the analyzer over the sources; each is a file of its own.</summary>
+    /// <summary>Runs the analyzer on the sources. Each source is a separate file.</summary>
     public async Task<ImmutableArray<Diagnostic>> RunAsync(params string[] markedSources)
     {
         var sources = markedSources.Select(MarkedSource.Parse).ToArray();
@@ -84,12 +88,12 @@ internal sealed class RuleTest
         var compilation = CSharpCompilation.Create(
             AssemblyName,
             allTrees,
-            [.. References, .. More, .. Libraries.Select(l => DeclaredLibrary.Of(l.Assembly, l.Declarations))],
+            [.. References, .. More, .. Libraries.Select(l => DeclaredLibrary.CreateReference(l.Assembly, l.Declarations))],
             new CSharpCompilationOptions(
                 kind,
                 nullableContextOptions: NullableContextOptions.Enable,
                 concurrentBuild: false,
-                specificDiagnosticOptions: SwitchedOn()
+                specificDiagnosticOptions: GetOptionsEnablingAllRules()
             )
         );
         var errors = compilation.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).ToArray();
@@ -132,11 +136,11 @@ internal sealed class RuleTest
     {
         var found = await RunAsync(markedSources);
         var expected = markedSources.SelectMany(
-            (m, i) => MarkedSource.Parse(m).Spans.Select(s => Show($"File{i}.cs", MarkedSource.Parse(m).Text, s.Span, s.Id))
+            (m, i) => MarkedSource.Parse(m).Spans.Select(s => FormatSpan($"File{i}.cs", MarkedSource.Parse(m).Text, s.Span, s.Id))
         );
         var actual = found.Select(d =>
             d.Location.IsInSource
-                ? Show(
+                ? FormatSpan(
                     d.Location.SourceTree!.FilePath,
                     d.Location.SourceTree.ToString(),
                     d.Location.SourceSpan,
@@ -147,19 +151,24 @@ internal sealed class RuleTest
         Assert.Equal(string.Join("\n", expected), string.Join("\n", actual));
     }
 
-    /// <summary>For a case and its near miss: the marks count only where it is to be reported.</summary>
+    /// <summary>
+    /// Verifies a positive or negative case. The marked spans are expected only if <paramref name="isReported" /> is true.
+    /// </summary>
     public Task VerifyAsync(bool isReported, string markedSource) =>
         VerifyAsync(isReported ? markedSource : MarkedSource.Parse(markedSource).Text);
 
-    /// <summary>Rules that are off by default run as if a team had switched them on.</summary>
-    private IEnumerable<KeyValuePair<string, ReportDiagnostic>> SwitchedOn() =>
+    /// <summary>Enables the rules that are off by default.</summary>
+    private IEnumerable<KeyValuePair<string, ReportDiagnostic>> GetOptionsEnablingAllRules() =>
         Others
             .Append(Analyzer)
             .SelectMany(a => a.SupportedDiagnostics)
             .Where(d => !d.IsEnabledByDefault)
             .Select(d => KeyValuePair.Create(d.Id, ReportDiagnostic.Info));
 
-    /// <summary>A message that is too long loses its action last, so a single sentence means that the rule's text is too long.</summary>
+    /// <summary>
+    /// The recommended action is the last part dropped from a long message, so a single sentence means that the rule's text is
+    /// too long.
+    /// </summary>
     private static void AssertMessageIsShortAndComplete(Diagnostic diagnostic)
     {
         var message = diagnostic.GetMessage(CultureInfo.InvariantCulture);
@@ -172,7 +181,7 @@ internal sealed class RuleTest
 
     private static bool ExpectsId(string[] sources) => sources.Any(s => s.Contains("{|SPOF", StringComparison.Ordinal));
 
-    private static string Show(string file, string text, TextSpan span, string? id)
+    private static string FormatSpan(string file, string text, TextSpan span, string? id)
     {
         var line = text.AsSpan(0, span.Start).Count('\n') + 1;
         return $"{file}:{line} {id} {text.Substring(span.Start, span.Length)}";
@@ -187,7 +196,7 @@ internal sealed class RuleTest
 
     private sealed class BuildOptions(IReadOnlyList<string> lines, OutputKind kind) : AnalyzerConfigOptionsProvider
     {
-        private readonly Values _values = new(
+        private readonly DictionaryOptions _values = new(
             lines
                 .Append(
                     kind == OutputKind.ConsoleApplication
@@ -205,7 +214,7 @@ internal sealed class RuleTest
 
         public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => _values;
 
-        private sealed class Values(Dictionary<string, string> values) : AnalyzerConfigOptions
+        private sealed class DictionaryOptions(Dictionary<string, string> values) : AnalyzerConfigOptions
         {
             public override bool TryGetValue(string key, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out string? value) =>
                 values.TryGetValue(key, out value);

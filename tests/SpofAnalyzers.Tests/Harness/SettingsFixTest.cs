@@ -6,20 +6,20 @@ using SpofAnalyzers.Rules;
 
 namespace SpofAnalyzers.Tests.Harness;
 
-/// <summary>Applies a fix to what one rule reports in a configuration file, and looks whether the rule is silent then.</summary>
+/// <summary>Applies a fix to one rule's diagnostic in a configuration file and verifies that the diagnostic is gone.</summary>
 internal sealed class SettingsFixTest(string rule, CodeFixProvider fix)
 {
     private const string Path = "appsettings.json";
 
-    /// <param name="before">The file as it is reported.</param>
-    /// <param name="after">The fixed file; null where no fix may be offered.</param>
+    /// <param name="before">The file that the rule reports.</param>
+    /// <param name="after">The fixed file, or null if no fix is expected.</param>
     public async Task VerifyAsync(string before, string? after)
     {
         using var workspace = new AdhocWorkspace();
         var project = workspace.AddProject("Shop", LanguageNames.CSharp);
         var file = project.AddAdditionalDocument(Path, SourceText.From(before));
         var actions = new List<CodeAction>();
-        var found = Assert.Single(await FindAsync(before));
+        var found = Assert.Single(await GetDiagnosticsAsync(before));
         await fix.RegisterCodeFixesAsync(
             new CodeFixContext(file, found, (action, _) => actions.Add(action), TestContext.Current.CancellationToken)
         );
@@ -35,10 +35,10 @@ internal sealed class SettingsFixTest(string rule, CodeFixProvider fix)
             await solution.GetAdditionalDocument(file.Id)!.GetTextAsync(TestContext.Current.CancellationToken)
         ).ToString();
         Assert.Equal(after, text);
-        Assert.Empty(await FindAsync(text));
+        Assert.Empty(await GetDiagnosticsAsync(text));
     }
 
-    private async Task<IReadOnlyList<Diagnostic>> FindAsync(string text) =>
+    private async Task<IReadOnlyList<Diagnostic>> GetDiagnosticsAsync(string text) =>
         await new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),

@@ -2,10 +2,12 @@ using SpofAnalyzers.Rules;
 
 namespace SpofAnalyzers.Tests.Harness;
 
-/// <summary>Runs one rule of the catalogue over the configuration files of a web application and compares what it reports with the marked values.</summary>
+/// <summary>
+/// Runs one rule on the configuration files of a web application and compares its diagnostics with the marked values.
+/// </summary>
 internal sealed class SettingsTest(string rule)
 {
-    /// <summary>Statements of the program, after the host was made.</summary>
+    /// <summary>The statements that the program runs after it creates the host.</summary>
     public string Program { get; init; } = "";
 
     public IReadOnlyList<string> Options { get; init; } = [];

@@ -2,12 +2,18 @@ using SpofAnalyzers.Clients;
 
 namespace SpofAnalyzers.Tests.Http;
 
-/// <summary>How often a call becomes a request, and how long it may take, with everything around it.</summary>
+/// <summary>
+/// Tests how many attempts a call makes and how long it can take, including all handlers and policies around it.
+/// </summary>
 public sealed class CallBoundsTests
 {
-    private static CallBounds Of(string registration, string body = "http.GetStringAsync(\"items\")", string more = "")
+    private static ClientCallLimits GetBounds(
+        string registration,
+        string body = "http.GetStringAsync(\"items\")",
+        string more = ""
+    )
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             $$"""
             using Polly;
             using Polly.Extensions.Http;
@@ -22,26 +28,26 @@ public sealed class CallBoundsTests
             }
             """
         );
-        return CallBounds.WorstOfCalls(client, client.Calls);
+        return ClientCallLimits.ComputeWorstCase(client, client.Calls);
     }
 
-    private static (int Attempts, double? One, double? All) Numbers(CallBounds bounds) =>
+    private static (int Attempts, double? One, double? All) GetAttemptsAndTimeouts(ClientCallLimits bounds) =>
         (
             bounds.Resilience.HasRetry == true ? bounds.Resilience.Retries + 1 ?? -1 : 1,
             bounds.Resilience.TimeoutSeconds,
-            bounds.Resilience.LimitSeconds
+            bounds.Resilience.TotalTimeoutSeconds
         );
 
     [Theory]
     [InlineData("""builder.Services.AddHttpClient<Orders>(c => c.Timeout = TimeSpan.FromSeconds(8));""", 1, 8, 8)]
-    // The handlers run inside of the client's own limit.
+    // The handlers run within the client's own timeout.
     [InlineData(
         """builder.Services.AddHttpClient<Orders>(c => c.Timeout = TimeSpan.FromSeconds(8)).AddPolicyHandler(HttpPolicyExtensions.HandleTransientHttpError().RetryAsync(3));""",
         4,
         8,
         8
     )]
-    // The standard handler lifts it, whatever the registration says.
+    // The standard handler disables the client's timeout, regardless of the registration.
     [InlineData(
         """builder.Services.AddHttpClient<Orders>(c => c.Timeout = TimeSpan.FromSeconds(8)).AddStandardResilienceHandler();""",
         4,
@@ -60,7 +66,7 @@ public sealed class CallBoundsTests
         10,
         15
     )]
-    // From the defaults it stands outside, and the client speaks last.
+    // A handler from the defaults is outermost, and the client's own configuration is applied last.
     [InlineData(
         """builder.Services.ConfigureHttpClientDefaults(d => d.AddStandardResilienceHandler()); builder.Services.AddHttpClient<Orders>();""",
         4,
@@ -73,7 +79,7 @@ public sealed class CallBoundsTests
         5,
         5
     )]
-    // What is added first stands outside: 3 attempts of 4 s, or 4 s for all of them.
+    // The handler that is added first is outermost: 3 attempts of 4 s each, or 4 s in total.
     [InlineData(
         """builder.Services.AddHttpClient<Orders>().AddResilienceHandler("o", p => p.AddRetry(new HttpRetryStrategyOptions { MaxRetryAttempts = 2 }).AddTimeout(TimeSpan.FromSeconds(4)));""",
         3,
@@ -92,16 +98,16 @@ public sealed class CallBoundsTests
         3,
         9
     )]
-    public void Handlers_and_timeouts_are_put_together_from_the_inside_to_the_outside(
+    public void Handlers_and_timeouts_are_combined_from_innermost_to_outermost(
         string registration,
         int attempts,
         double one,
         double all
     )
     {
-        var bounds = Of(registration);
-        Assert.Equal((attempts, one, all), Numbers(bounds));
-        Assert.False(bounds.IsDefaultLimit);
+        var bounds = GetBounds(registration);
+        Assert.Equal((attempts, one, all), GetAttemptsAndTimeouts(bounds));
+        Assert.False(bounds.IsDefaultTimeout);
     }
 
     [Theory]
@@ -110,18 +116,20 @@ public sealed class CallBoundsTests
         """builder.Services.AddHttpClient<Orders>().AddPolicyHandler(HttpPolicyExtensions.HandleTransientHttpError().RetryAsync(3));""",
         4
     )]
-    public void Where_nobody_says_how_long_the_client_has_its_default(string registration, int attempts)
+    public void A_client_without_a_configured_timeout_has_the_default(string registration, int attempts)
     {
-        var bounds = Of(registration);
-        Assert.Equal((attempts, 100d, 100d), Numbers(bounds));
-        Assert.True(bounds.IsDefaultLimit);
+        var bounds = GetBounds(registration);
+        Assert.Equal((attempts, 100d, 100d), GetAttemptsAndTimeouts(bounds));
+        Assert.True(bounds.IsDefaultTimeout);
     }
 
     [Fact]
-    public void An_infinite_timeout_is_no_limit() =>
+    public void An_infinite_timeout_is_unbounded() =>
         Assert.Equal(
             (1, null, double.PositiveInfinity),
-            Numbers(Of("""builder.Services.AddHttpClient<Orders>(c => c.Timeout = Timeout.InfiniteTimeSpan);"""))
+            GetAttemptsAndTimeouts(
+                GetBounds("""builder.Services.AddHttpClient<Orders>(c => c.Timeout = Timeout.InfiniteTimeSpan);""")
+            )
         );
 
     [Theory]
@@ -131,15 +139,15 @@ public sealed class CallBoundsTests
     [InlineData(
         """builder.Services.AddHttpClient<Orders>().AddStandardResilienceHandler(builder.Configuration.GetSection("R"));"""
     )]
-    public void A_time_that_the_code_does_not_show_is_not_known(string registration) =>
-        Assert.Null(Of(registration).Resilience.LimitSeconds);
+    public void A_timeout_that_cannot_be_read_from_code_is_unknown(string registration) =>
+        Assert.Null(GetBounds(registration).Resilience.TotalTimeoutSeconds);
 
     [Fact]
-    public void A_policy_around_the_call_repeats_the_whole_client() =>
+    public void A_policy_around_the_call_retries_the_whole_client_pipeline() =>
         Assert.Equal(
             (3, 5d, 15d),
-            Numbers(
-                Of(
+            GetAttemptsAndTimeouts(
+                GetBounds(
                     """builder.Services.AddHttpClient<Orders>(c => c.Timeout = TimeSpan.FromSeconds(5));""",
                     "Policy.ExecuteAsync(() => http.GetStringAsync(\"items\"))"
                 )
@@ -147,12 +155,12 @@ public sealed class CallBoundsTests
         );
 
     [Fact]
-    public void Retries_that_leave_out_unsafe_requests_do_not_repeat_a_client_that_only_posts()
+    public void Retries_that_exclude_unsafe_methods_do_not_apply_to_a_client_that_only_posts()
     {
         const string Registration =
             """builder.Services.AddHttpClient<Orders>().AddStandardResilienceHandler(o => o.Retry.DisableForUnsafeHttpMethods());""";
-        Assert.Equal((1, 10d, 10d), Numbers(Of(Registration, "http.PostAsync(\"items\", null)")));
-        Assert.Equal((4, 10d, 30d), Numbers(Of(Registration)));
+        Assert.Equal((1, 10d, 10d), GetAttemptsAndTimeouts(GetBounds(Registration, "http.PostAsync(\"items\", null)")));
+        Assert.Equal((4, 10d, 30d), GetAttemptsAndTimeouts(GetBounds(Registration)));
     }
 
     [Theory]
@@ -162,9 +170,9 @@ public sealed class CallBoundsTests
         4
     )]
     [InlineData("new GrpcChannelOptions { ServiceConfig = new ServiceConfig { MethodConfigs = { methods } } }", 5)]
-    public void A_channel_repeats_what_its_service_configuration_says_and_has_no_limit(string options, int attempts)
+    public void A_channel_retries_according_to_its_service_config_and_has_no_timeout(string options, int attempts)
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             $$"""
             using Grpc.Net.Client;
             using Grpc.Net.Client.Configuration;
@@ -173,6 +181,9 @@ public sealed class CallBoundsTests
             using var channel = GrpcChannel.ForAddress("http://orders", {{options}});
             """
         );
-        Assert.Equal((attempts, null, double.PositiveInfinity), Numbers(CallBounds.WorstOfCalls(client, client.Calls)));
+        Assert.Equal(
+            (attempts, null, double.PositiveInfinity),
+            GetAttemptsAndTimeouts(ClientCallLimits.ComputeWorstCase(client, client.Calls))
+        );
     }
 }

@@ -5,10 +5,10 @@ namespace SpofAnalyzers.Tests.Http;
 
 public sealed class CallOutcomeTests
 {
-    private static CallSite Call(string body, string more = "") =>
+    private static ClientCallSite GetCallSite(string body, string more = "") =>
         Assert.Single(
             ClientCode
-                .One(
+                .ExtractSingleClient(
                     $$"""
                     using Polly;
                     using Polly.Retry;
@@ -53,7 +53,8 @@ public sealed class CallOutcomeTests
     [InlineData(
         "async Task<string?> Get() { try { return await Inner(); } catch { return null; } } async Task<string> Inner() { return await Http.GetStringAsync(\"x\"); }"
     )]
-    public void A_handler_that_goes_on_substitutes(string body) => Assert.Equal(CallOutcome.Substitutes, Call(body).Outcome);
+    public void A_handler_that_continues_is_a_fallback(string body) =>
+        Assert.Equal(CallOutcome.Substitutes, GetCallSite(body).Outcome);
 
     [Theory]
     [InlineData(
@@ -65,8 +66,8 @@ public sealed class CallOutcomeTests
     [InlineData(
         "async Task<IResult> Get() { try { return Results.Ok(await Http.GetStringAsync(\"x\")); } catch (Exception) { return Results.Problem(); } }"
     )]
-    public void A_handler_that_throws_or_answers_with_an_error_rethrows(string body) =>
-        Assert.Equal(CallOutcome.Rethrows, Call(body).Outcome);
+    public void A_handler_that_throws_or_returns_an_error_counts_as_rethrowing(string body) =>
+        Assert.Equal(CallOutcome.Rethrows, GetCallSite(body).Outcome);
 
     [Theory]
     [InlineData("async Task<string> Get() => await Http.GetStringAsync(\"x\");")]
@@ -100,7 +101,7 @@ public sealed class CallOutcomeTests
         "async Task<string?> A() { try { return await Inner(); } catch { return null; } } async Task<string?> B() => await Inner(); async Task<string> Inner() { return await Http.GetStringAsync(\"x\"); }"
     )]
     public void Without_a_handler_for_the_outage_the_failure_propagates(string body) =>
-        Assert.Equal(CallOutcome.Propagates, Call(body).Outcome);
+        Assert.Equal(CallOutcome.Propagates, GetCallSite(body).Outcome);
 
     [Theory]
     [InlineData(
@@ -125,10 +126,10 @@ public sealed class CallOutcomeTests
     [InlineData(
         "interface IRunner { Task<T> Run<T>(Func<Task<T>> call); } IRunner? runner; async Task Get() => await runner!.Run(() => Http.GetStringAsync(\"x\"));"
     )]
-    public void Pipelines_policies_and_loops_pipe_the_call(string body)
+    public void Pipelines_policies_and_loops_make_the_call_resilient(string body)
     {
-        var call = Call(body);
-        Assert.True(call.IsPiped);
+        var call = GetCallSite(body);
+        Assert.True(call.IsInResiliencePipeline);
         Assert.NotEqual(CallOutcome.Substitutes, call.Outcome);
     }
 
@@ -145,7 +146,8 @@ public sealed class CallOutcomeTests
     [InlineData(
         "async Task Get() => await Run(() => Http.GetStringAsync(\"x\")); static async Task<T> Run<T>(Func<Task<T>> call) => await call();"
     )]
-    public void What_does_nothing_does_not_pipe(string body) => Assert.False(Call(body).IsPiped);
+    public void A_no_op_wrapper_does_not_make_the_call_resilient(string body) =>
+        Assert.False(GetCallSite(body).IsInResiliencePipeline);
 
     [Fact]
     public void A_handler_around_the_whole_program_does_not_catch_what_an_endpoint_throws_later() =>
@@ -154,7 +156,7 @@ public sealed class CallOutcomeTests
             Assert
                 .Single(
                     ClientCode
-                        .One(
+                        .ExtractSingleClient(
                             """
                             try
                             {
@@ -176,10 +178,10 @@ public sealed class CallOutcomeTests
         );
 
     [Fact]
-    public void A_handler_around_many_calls_at_once_catches_each() =>
+    public void A_handler_around_concurrent_calls_catches_each() =>
         Assert.Equal(
             CallOutcome.Substitutes,
-            Call(
+            GetCallSite(
                 """
                 async Task<string[]> Get()
                 {
@@ -194,7 +196,7 @@ public sealed class CallOutcomeTests
     public void A_call_after_the_failure_of_another_is_an_alternative()
     {
         var calls = ClientCode
-            .One(
+            .ExtractSingleClient(
                 """
                 class Rates
                 {
@@ -210,15 +212,15 @@ public sealed class CallOutcomeTests
             .Calls;
         Assert.Equal(
             [(CallOutcome.Substitutes, false), (CallOutcome.Propagates, true)],
-            calls.Select(c => (c.Outcome, c.IsAlternative))
+            calls.Select(c => (c.Outcome, c.IsFallback))
         );
     }
 
     [Fact]
-    public void A_pipeline_with_a_fallback_substitutes() =>
+    public void A_pipeline_with_a_fallback_strategy_is_a_fallback() =>
         Assert.Equal(
             CallOutcome.Substitutes,
-            Call(
+            GetCallSite(
                 """
                 static readonly ResiliencePipeline<string> Safe = new ResiliencePipelineBuilder<string>()
                     .AddFallback(new Polly.Fallback.FallbackStrategyOptions<string> { FallbackAction = _ => Outcome.FromResultAsValueTask("0") }).Build();

@@ -5,9 +5,9 @@ namespace SpofAnalyzers.Tests.Http;
 
 public sealed class ChainResilienceTests
 {
-    private static ResilienceFact Of(string chain, string more = "", params string[] files) =>
+    private static ResilienceFact GetResilience(string chain, string more = "", params string[] files) =>
         ClientCode
-            .One([
+            .ExtractSingleClient([
                 $$"""
                 using System.Net;
                 using Polly;
@@ -22,9 +22,9 @@ public sealed class ChainResilienceTests
             .Resilience;
 
     [Fact]
-    public void A_bare_registration_has_nothing()
+    public void A_plain_registration_has_no_resilience()
     {
-        var resilience = Of("builder.Services.AddHttpClient(\"stripe\");");
+        var resilience = GetResilience("builder.Services.AddHttpClient(\"stripe\");");
         Assert.False(resilience.IsPresentOrUnknown);
         Assert.Equal((false, false, false), (resilience.HasRetry, resilience.HasTimeout, resilience.HasFallback));
     }
@@ -32,7 +32,7 @@ public sealed class ChainResilienceTests
     [Fact]
     public void Standard_handler_retries_three_times_and_has_no_fallback()
     {
-        var resilience = Of("builder.Services.AddHttpClient(\"stripe\").AddStandardResilienceHandler();");
+        var resilience = GetResilience("builder.Services.AddHttpClient(\"stripe\").AddStandardResilienceHandler();");
         Assert.True(resilience.IsPresentOrUnknown);
         Assert.Equal(
             (true, 3, 10d, false),
@@ -41,9 +41,9 @@ public sealed class ChainResilienceTests
     }
 
     [Fact]
-    public void Options_of_the_standard_handler_correct_its_defaults()
+    public void Options_of_the_standard_handler_override_its_defaults()
     {
-        var resilience = Of(
+        var resilience = GetResilience(
             """
             builder.Services.AddHttpClient("stripe").AddStandardResilienceHandler(o =>
             {
@@ -57,25 +57,25 @@ public sealed class ChainResilienceTests
     }
 
     [Fact]
-    public void A_configured_section_leaves_the_numbers_open()
+    public void Values_bound_from_a_configuration_section_are_unknown()
     {
-        var resilience = Of(
+        var resilience = GetResilience(
             """builder.Services.AddHttpClient("stripe").AddStandardResilienceHandler(builder.Configuration.GetSection("R"));"""
         );
         Assert.Equal((true, (int?)null), (resilience.HasRetry, resilience.Retries));
     }
 
     [Fact]
-    public void Hedging_is_no_retry_and_no_fallback()
+    public void Hedging_is_neither_a_retry_nor_a_fallback()
     {
-        var resilience = Of("""builder.Services.AddHttpClient("stripe").AddStandardHedgingHandler();""");
+        var resilience = GetResilience("""builder.Services.AddHttpClient("stripe").AddStandardHedgingHandler();""");
         Assert.Equal((true, false, false), (resilience.HasHedging, resilience.HasRetry, resilience.HasFallback));
     }
 
     [Fact]
-    public void Own_pipeline_has_the_strategies_that_its_delegate_adds()
+    public void A_custom_pipeline_has_the_strategies_that_its_delegate_adds()
     {
-        var resilience = Of(
+        var resilience = GetResilience(
             """
             builder.Services.AddHttpClient("stripe").AddResilienceHandler("own", b => b
                 .AddRetry(new HttpRetryStrategyOptions { MaxRetryAttempts = 2 })
@@ -102,9 +102,9 @@ public sealed class ChainResilienceTests
     [InlineData("""SetHandlerLifetime(TimeSpan.FromMinutes(5))""")]
     [InlineData("""AddServiceDiscovery()""")]
     [InlineData("""ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler())""")]
-    public void Members_that_do_nothing_count_as_nothing(string member)
+    public void No_op_calls_add_no_resilience(string member)
     {
-        var resilience = Of(
+        var resilience = GetResilience(
             $"""builder.Services.AddHttpClient("stripe").{member};""",
             """
             sealed class StampHandler : DelegatingHandler
@@ -134,9 +134,9 @@ public sealed class ChainResilienceTests
         7
     )]
     [InlineData("AddPolicyHandler(Policy.WrapAsync(Policies.Make(), Policy.TimeoutAsync<HttpResponseMessage>(3)))", 7)]
-    public void Policies_of_the_old_kind_are_read_where_they_are_built(string member, int retries)
+    public void Legacy_policies_are_read_where_they_are_built(string member, int retries)
     {
-        var resilience = Of(
+        var resilience = GetResilience(
             $"""builder.Services.AddHttpClient("stripe").{member};""",
             """
             static class Policies
@@ -152,23 +152,23 @@ public sealed class ChainResilienceTests
     [Fact]
     public void Fallback_policy_is_a_fallback() =>
         Assert.True(
-            Of(
+            GetResilience(
                 """builder.Services.AddHttpClient("stripe").AddTransientHttpErrorPolicy(p => p.FallbackAsync(new HttpResponseMessage(HttpStatusCode.OK)));"""
             ).HasFallback
         );
 
     [Fact]
-    public void Policy_from_the_registry_is_there_but_unreadable()
+    public void A_policy_from_the_registry_is_detected_but_its_strategies_are_unknown()
     {
-        var resilience = Of("""builder.Services.AddHttpClient("stripe").AddPolicyHandlerFromRegistry("retry");""");
+        var resilience = GetResilience("""builder.Services.AddHttpClient("stripe").AddPolicyHandlerFromRegistry("retry");""");
         Assert.True(resilience.IsPresentOrUnknown);
         Assert.Null(resilience.HasRetry);
     }
 
     [Fact]
-    public void Own_handler_that_loops_retries()
+    public void A_custom_handler_with_a_loop_counts_as_a_retry()
     {
-        var resilience = Of(
+        var resilience = GetResilience(
             """builder.Services.AddHttpClient("stripe").AddHttpMessageHandler<Again>();""",
             """
             sealed class Again : DelegatingHandler
@@ -188,9 +188,9 @@ public sealed class ChainResilienceTests
     }
 
     [Fact]
-    public void Own_handler_that_runs_a_pipeline_has_what_the_pipeline_has()
+    public void A_custom_handler_that_runs_a_pipeline_has_its_strategies()
     {
-        var resilience = Of(
+        var resilience = GetResilience(
             """builder.Services.AddHttpClient("stripe").AddHttpMessageHandler(() => new Piped());""",
             """
             sealed class Piped : DelegatingHandler
@@ -207,9 +207,9 @@ public sealed class ChainResilienceTests
     }
 
     [Fact]
-    public void Members_on_a_local_builder_belong_to_the_client() =>
+    public void Calls_on_a_local_builder_apply_to_the_client() =>
         Assert.True(
-            Of(
+            GetResilience(
                 """
                 var stripe = builder.Services.AddHttpClient("stripe");
                 stripe.SetHandlerLifetime(TimeSpan.FromMinutes(1));
@@ -219,9 +219,9 @@ public sealed class ChainResilienceTests
         );
 
     [Fact]
-    public void Members_on_a_returned_builder_belong_to_the_client() =>
+    public void Calls_on_a_returned_builder_apply_to_the_client() =>
         Assert.True(
-            Of(
+            GetResilience(
                 "builder.Services.AddStripe().AddStandardResilienceHandler();",
                 "",
                 """
@@ -237,7 +237,7 @@ public sealed class ChainResilienceTests
     public void A_wrapper_of_the_same_compilation_is_read() =>
         Assert.Equal(
             3,
-            Of(
+            GetResilience(
                 """builder.Services.AddHttpClient("stripe").AddOurs();""",
                 "",
                 """
@@ -250,9 +250,9 @@ public sealed class ChainResilienceTests
         );
 
     [Fact]
-    public void A_wrapper_that_only_sounds_like_resilience_is_read_too() =>
+    public void A_wrapper_whose_name_only_suggests_resilience_is_analyzed_by_its_body() =>
         Assert.False(
-            Of(
+            GetResilience(
                 """builder.Services.AddHttpClient("stripe").AddRetryLogging();""",
                 "",
                 """
@@ -267,7 +267,7 @@ public sealed class ChainResilienceTests
     [Fact]
     public void Same_name_registered_twice_is_one_client() =>
         Assert.True(
-            Of(
+            GetResilience(
                 """
                 builder.Services.AddHttpClient("stripe", c => c.Timeout = TimeSpan.FromSeconds(5));
                 builder.Services.AddHttpClient("stripe").AddStandardResilienceHandler();
@@ -276,7 +276,7 @@ public sealed class ChainResilienceTests
         );
 
     [Fact]
-    public void Defaults_of_another_file_reach_the_client_in_any_order()
+    public void Defaults_in_another_file_apply_to_the_client_in_any_order()
     {
         const string defaults = """
             static class Defaults
@@ -284,14 +284,14 @@ public sealed class ChainResilienceTests
                 public static void Configure(IServiceCollection services) => services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
             }
             """;
-        Assert.Equal(3, Of("""builder.Services.AddHttpClient("stripe");""", "", defaults).Retries);
+        Assert.Equal(3, GetResilience("""builder.Services.AddHttpClient("stripe");""", "", defaults).Retries);
     }
 
     [Fact]
-    public void Defaults_and_client_handler_multiply() =>
+    public void Retries_of_the_defaults_and_the_client_handler_multiply() =>
         Assert.Equal(
             15,
-            Of(
+            GetResilience(
                 """
                 builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
                 builder.Services.AddHttpClient("stripe").AddStandardResilienceHandler();
@@ -302,13 +302,10 @@ public sealed class ChainResilienceTests
     [Theory]
     [InlineData("new RetryHandler()", true)]
     [InlineData("new StampHandler()", false)]
-    public void A_filter_that_adds_handlers_to_every_client_cannot_be_excluded_when_it_speaks_of_resilience(
-        string handler,
-        bool isUnknown
-    ) =>
+    public void A_global_handler_filter_that_mentions_resilience_may_protect_every_client(string handler, bool isUnknown) =>
         Assert.Equal(
             isUnknown,
-            Of(
+            GetResilience(
                 """builder.Services.AddHttpClient("stripe");""",
                 "",
                 $$"""
@@ -324,9 +321,9 @@ public sealed class ChainResilienceTests
         );
 
     [Fact]
-    public void Removing_all_handlers_also_takes_the_defaults_away() =>
+    public void Removing_all_handlers_also_removes_the_defaults() =>
         Assert.False(
-            Of(
+            GetResilience(
                 """
                 #pragma warning disable EXTEXP0001
                 builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
@@ -336,9 +333,9 @@ public sealed class ChainResilienceTests
         );
 
     [Fact]
-    public void Defaults_without_resilience_are_nothing() =>
+    public void Defaults_without_resilience_add_none() =>
         Assert.False(
-            Of(
+            GetResilience(
                 """
                 builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery());
                 builder.Services.AddHttpClient("stripe");
@@ -347,9 +344,9 @@ public sealed class ChainResilienceTests
         );
 
     [Fact]
-    public void Authorization_policies_and_fallback_routes_are_no_resilience() =>
+    public void Authorization_policies_and_fallback_routes_are_not_resilience() =>
         Assert.False(
-            Of(
+            GetResilience(
                 """
                 builder.Services.AddAuthorization(o => o.AddPolicy("x", p => p.RequireAuthenticatedUser()));
                 builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.AllowAnyOrigin()));
@@ -365,9 +362,9 @@ public sealed class ChainResilienceTests
         "if (builder.Environment.IsDevelopment()) { builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler()); }"
     )]
     [InlineData("if (builder.Environment.IsDevelopment()) { stripe.AddStandardResilienceHandler(); }")]
-    public void Resilience_in_development_only_is_none(string statement) =>
+    public void Development_only_resilience_is_ignored(string statement) =>
         Assert.False(
-            Of(
+            GetResilience(
                 $"""
                 var stripe = builder.Services.AddHttpClient("stripe");
                 {statement}
@@ -376,11 +373,11 @@ public sealed class ChainResilienceTests
         );
 
     [Fact]
-    public void Listed_methods_count_whatever_they_are_called()
+    public void Configured_methods_count_as_resilience_regardless_of_name()
     {
         var options = FactOptions.Default with { ResilienceMethods = ["AddHardening"] };
         var client = Assert.Single(
-            ClientCode.Of(
+            ClientCode.ExtractClients(
                 options,
                 """
                 var builder = WebApplication.CreateBuilder(args);

@@ -9,26 +9,30 @@ namespace SpofAnalyzers.Tests.Http;
 /// <summary>Extracts the clients of small programs.</summary>
 internal static class ClientCode
 {
-    public static IReadOnlyList<ClientFact> Of(params string[] sources) => Of(FactOptions.Default, sources);
+    public static IReadOnlyList<ClientFact> ExtractClients(params string[] sources) =>
+        ExtractClients(FactOptions.Default, sources);
 
-    public static IReadOnlyList<ClientFact> Of(FactOptions options, params string[] sources)
+    public static IReadOnlyList<ClientFact> ExtractClients(FactOptions options, params string[] sources)
     {
-        var (context, trees) = Context(options, sources);
+        var (context, trees) = CreateContext(options, sources);
         return HttpFacts.Extract(context, trees, TestContext.Current.CancellationToken).Clients.Facts;
     }
 
-    /// <summary>A compiled program, ready for extraction.</summary>
-    public static (FactContext Context, IReadOnlyList<SyntaxTree> Trees) Context(FactOptions options, params string[] sources)
+    /// <summary>Compiles a program for extraction.</summary>
+    public static (FactContext Context, IReadOnlyList<SyntaxTree> Trees) CreateContext(
+        FactOptions options,
+        params string[] sources
+    )
     {
         var compilation = Compile("Shop", sources, []);
         return (new FactContext(compilation, ConfigurationView.Empty, options), [.. compilation.SyntaxTrees]);
     }
 
-    /// <summary>The only client of a program.</summary>
-    public static ClientFact One(params string[] sources) => Assert.Single(Of(sources));
+    /// <summary>Returns the only client of a program.</summary>
+    public static ClientFact ExtractSingleClient(params string[] sources) => Assert.Single(ExtractClients(sources));
 
-    /// <summary>A compiled assembly as a reference for another program.</summary>
-    public static MetadataReference Library(string name, string source)
+    /// <summary>Compiles an assembly that another program can reference.</summary>
+    public static MetadataReference CompileLibrary(string name, string source)
     {
         using var image = new MemoryStream();
         var result = Compile(name, [source], []).Emit(image);

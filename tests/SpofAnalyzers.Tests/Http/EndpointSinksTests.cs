@@ -21,9 +21,9 @@ public sealed class EndpointSinksTests
         namespace Renci.SshNet { public class SftpClient(string host, string user) { public string Text => host + user; } }
         """;
 
-    private static IReadOnlyList<EndpointSink> Of(params string[] sources)
+    private static IReadOnlyList<EndpointSink> FindSinks(params string[] sources)
     {
-        var (context, trees) = ClientCode.Context(FactOptions.Default, sources);
+        var (context, trees) = ClientCode.CreateContext(FactOptions.Default, sources);
         return EndpointSinks.Extract(context, trees, TestContext.Current.CancellationToken);
     }
 
@@ -42,14 +42,14 @@ public sealed class EndpointSinksTests
     [InlineData("System.Net.Sockets.TcpClient c = new(\"legacy.shop.com\", 1);", "tcp")]
     public void Every_API_is_found_by_name_and_symbol(string statement, string kind)
     {
-        var sink = Assert.Single(Of(statement + "\nawait Task.Yield();", Libraries));
+        var sink = Assert.Single(FindSinks(statement + "\nawait Task.Yield();", Libraries));
         Assert.Equal((kind, AddressSource.Literal), (sink.Server.Key, sink.Address.Source));
     }
 
     [Fact]
-    public void Names_without_the_type_are_no_sinks() =>
+    public void Methods_with_the_same_name_on_other_types_are_not_sinks() =>
         Assert.Empty(
-            Of(
+            FindSinks(
                 """
                 Connect("https://orders.shop.com");
                 var request = new Request("https://orders.shop.com") { BaseAddress = "https://orders.shop.com" };
@@ -60,9 +60,9 @@ public sealed class EndpointSinksTests
         );
 
     [Fact]
-    public void A_constant_of_several_sinks_is_one_finding()
+    public void A_constant_used_by_several_sinks_is_one_finding()
     {
-        var (context, trees) = ClientCode.Context(
+        var (context, trees) = ClientCode.CreateContext(
             FactOptions.Default,
             """
             const string Orders = "https://orders.shop.com";
@@ -72,7 +72,7 @@ public sealed class EndpointSinksTests
         );
         var sinks = EndpointSinks.Extract(context, trees, TestContext.Current.CancellationToken);
         Assert.Equal(2, sinks.Count);
-        var finding = Assert.Single(new Spof1001().JudgeFacts(new CompilationFacts { Sinks = sinks }, context));
+        var finding = Assert.Single(new Spof1001().AnalyzeFacts(new CompilationFacts { Sinks = sinks }, context));
         Assert.Equal(sinks[0].Location, Assert.Single(finding.AdditionalLocations));
     }
 
@@ -85,8 +85,8 @@ public sealed class EndpointSinksTests
             using var mail = new System.Net.Mail.SmtpClient("smtp.shop.com");
             var configured = new System.Net.Mail.SmtpClient(args[0]);
             """;
-        var (context, trees) = ClientCode.Context(FactOptions.Default, program);
-        var extracted = new Spof1001().JudgeFacts(
+        var (context, trees) = ClientCode.CreateContext(FactOptions.Default, program);
+        var extracted = new Spof1001().AnalyzeFacts(
             FactExtractor.Extract(context, trees, TestContext.Current.CancellationToken),
             context
         );

@@ -8,12 +8,13 @@ public sealed class HttpFactsTests
     private const string Web = "var builder = WebApplication.CreateBuilder(args);\n";
 
     [Fact]
-    public void AddHttpClient_alone_is_no_client() => Assert.Empty(ClientCode.Of(Web + "builder.Services.AddHttpClient();"));
+    public void AddHttpClient_alone_is_not_a_client() =>
+        Assert.Empty(ClientCode.ExtractClients(Web + "builder.Services.AddHttpClient();"));
 
     [Fact]
     public void A_named_client_has_the_address_of_its_delegate_and_the_calls_of_CreateClient()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             Web
                 + """
                 builder.Services.AddHttpClient(Names.Stripe, c =>
@@ -37,7 +38,7 @@ public sealed class HttpFactsTests
         var call = Assert.Single(client.Calls);
         Assert.Equal(
             ("PostAsync", true, CallOutcome.Propagates, false),
-            (call.Method, call.IsUnsafe, call.Outcome, call.IsPiped)
+            (call.Method, call.IsUnsafeHttpMethod, call.Outcome, call.IsInResiliencePipeline)
         );
     }
 
@@ -52,9 +53,9 @@ public sealed class HttpFactsTests
     [InlineData(
         "class Base(HttpClient http) { public Task<string> Get() => http.GetStringAsync(\"v1\"); } class Stripe(HttpClient http) : Base(http), IStripe { }"
     )]
-    public void A_typed_client_calls_through_the_client_it_is_given(string type)
+    public void A_typed_client_calls_through_its_injected_HttpClient(string type)
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             Web + "builder.Services.AddHttpClient<IStripe, Stripe>();\ninterface IStripe { Task<string> Get(); }\n" + type
         );
         Assert.Equal(("IStripe", ClientKind.Typed), (client.Name, client.Kind));
@@ -64,7 +65,7 @@ public sealed class HttpFactsTests
     [Fact]
     public void The_constructor_of_a_typed_client_may_set_its_address()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             Web
                 + """
                 builder.Services.AddHttpClient<Stripe>();
@@ -80,7 +81,7 @@ public sealed class HttpFactsTests
     [Fact]
     public void A_client_configured_later_takes_the_later_address()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             Web
                 + """
                 var stripe = builder.Services.AddHttpClient("stripe");
@@ -92,9 +93,9 @@ public sealed class HttpFactsTests
     }
 
     [Fact]
-    public void A_static_client_is_known_by_the_type_that_creates_it()
+    public void A_static_client_is_identified_by_the_type_that_creates_it()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             """
             class Rates
             {
@@ -111,9 +112,9 @@ public sealed class HttpFactsTests
     }
 
     [Fact]
-    public void An_absolute_request_address_is_that_of_the_client()
+    public void An_absolute_request_address_becomes_the_client_address()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             """
             class Rates
             {
@@ -129,9 +130,9 @@ public sealed class HttpFactsTests
     }
 
     [Fact]
-    public void A_request_message_tells_method_and_address()
+    public void A_request_message_provides_the_method_and_address()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             """
             class Rates(IHttpClientFactory factory)
             {
@@ -145,14 +146,14 @@ public sealed class HttpFactsTests
             """
         );
         var call = Assert.Single(client.Calls);
-        Assert.False(call.IsUnsafe);
+        Assert.False(call.IsUnsafeHttpMethod);
         Assert.Equal("https://openexchangerates.org/latest.json", call.Address?.Text);
     }
 
     [Fact]
-    public void Two_clients_in_one_method_are_judged_apart()
+    public void Two_clients_in_one_method_are_analyzed_separately()
     {
-        var clients = ClientCode.Of(
+        var clients = ClientCode.ExtractClients(
             Web
                 + """
                 builder.Services.AddHttpClient("a").AddStandardResilienceHandler();
@@ -165,7 +166,7 @@ public sealed class HttpFactsTests
     [Fact]
     public void A_Refit_interface_is_called_through_its_methods()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             Web
                 + """
                 builder.Services.AddRefitClient<IStripe>().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com"));
@@ -188,14 +189,14 @@ public sealed class HttpFactsTests
         Assert.Equal(ClientKind.Refit, client.Kind);
         Assert.Equal(
             [("List", false, CallOutcome.Propagates), ("Create", true, CallOutcome.Substitutes)],
-            client.Calls.Select(c => (c.Method, c.IsUnsafe, c.Outcome))
+            client.Calls.Select(c => (c.Method, c.IsUnsafeHttpMethod, c.Outcome))
         );
     }
 
     [Fact]
     public void RestService_takes_the_address_as_an_argument()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             """
             using Refit;
             public interface IStripe { [Get("/v1/charges")] Task<string> List(); }
@@ -208,7 +209,7 @@ public sealed class HttpFactsTests
     [Fact]
     public void A_client_with_a_resilience_handler_of_its_own_has_its_pipeline()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             """
             using Polly;
             using Microsoft.Extensions.Http.Resilience;
@@ -224,17 +225,17 @@ public sealed class HttpFactsTests
     }
 
     [Fact]
-    public void A_handler_that_is_handed_in_cannot_be_excluded() =>
+    public void An_injected_handler_may_provide_resilience() =>
         Assert.True(
             ClientCode
-                .One("class Rates(HttpMessageHandler handler) { readonly HttpClient _http = new(handler); }")
+                .ExtractSingleClient("class Rates(HttpMessageHandler handler) { readonly HttpClient _http = new(handler); }")
                 .Resilience.IsPresentOrUnknown
         );
 
     [Fact]
     public void A_client_created_for_a_type_is_called_by_that_type()
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             Web
                 + """
                 builder.Services.AddSingleton(new Rates(new HttpClient { BaseAddress = new Uri("https://openexchangerates.org/") }));
@@ -245,10 +246,10 @@ public sealed class HttpFactsTests
     }
 
     [Fact]
-    public void A_name_registered_elsewhere_cannot_be_judged() =>
+    public void A_client_name_registered_elsewhere_cannot_be_analyzed() =>
         Assert.True(
             ClientCode
-                .One(
+                .ExtractSingleClient(
                     """
                     class Rates(IHttpClientFactory factory)
                     {
@@ -260,10 +261,10 @@ public sealed class HttpFactsTests
         );
 
     [Fact]
-    public void Defaults_do_not_reach_a_client_that_the_factory_did_not_make() =>
+    public void Defaults_do_not_apply_to_a_client_created_without_the_factory() =>
         Assert.False(
             ClientCode
-                .One(
+                .ExtractSingleClient(
                     Web
                         + """
                         builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
@@ -274,10 +275,10 @@ public sealed class HttpFactsTests
         );
 
     [Fact]
-    public void Clients_of_gRPC_are_clients_too()
+    public void Grpc_clients_are_recognized()
     {
         var clients = ClientCode
-            .Of(
+            .ExtractClients(
                 Web
                     + """
                     builder.Services.AddGrpcClient<Inventory.Client>(o => o.Address = new Uri("http://inventory"));
@@ -300,9 +301,9 @@ public sealed class HttpFactsTests
     [InlineData(
         "services.AddHttpClient<Prices>(c => c.BaseAddress = new Uri(\"https://first.acme.com\")).ConfigureHttpClient(c => c.BaseAddress = new Uri(\"https://last.acme.com\"));"
     )]
-    public void The_address_that_is_set_last_holds(string registrations)
+    public void The_last_assigned_address_is_used(string registrations)
     {
-        var client = ClientCode.One(
+        var client = ClientCode.ExtractSingleClient(
             $$"""
             public class Prices(HttpClient http) { public Task<string> Get() => http.GetStringAsync("/x"); }
             public static class Setup { public static void Add(IServiceCollection services) { {{registrations}} } }

@@ -4,13 +4,13 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Http;
 
-/// <summary>What the two sample shops show, read from their sources.</summary>
+/// <summary>Tests the facts that are extracted from the sources of the two sample shops.</summary>
 public sealed class SampleShopTests
 {
     [Fact]
-    public void The_fragile_order_service_calls_its_payment_provider_bare()
+    public void The_fragile_order_service_calls_its_payment_provider_without_resilience()
     {
-        var clients = ClientCode.Of(Sources("FragileShop", "Orders"));
+        var clients = ClientCode.ExtractClients(ReadSources("FragileShop", "Orders"));
         var stripe = clients.Single(c => c.Name == "StripePayments");
         Assert.Equal(
             ("https://api.stripe.com", 8d, false),
@@ -18,7 +18,7 @@ public sealed class SampleShopTests
         );
         Assert.Equal(
             [(true, CallOutcome.Propagates), (false, CallOutcome.Propagates)],
-            stripe.Calls.Select(c => (c.IsUnsafe, c.Outcome))
+            stripe.Calls.Select(c => (c.IsUnsafeHttpMethod, c.Outcome))
         );
         var inventory = clients.Single(c => c.Name == "InventoryClient");
         Assert.Equal(
@@ -30,20 +30,20 @@ public sealed class SampleShopTests
     [Fact]
     public async Task Only_the_fragile_order_service_is_reported()
     {
-        var fragile = await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(Sources("FragileShop", "Orders"));
+        var fragile = await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(ReadSources("FragileShop", "Orders"));
         Assert.Contains(
             "'StripePayments' calls 'api.stripe.com'",
             Assert.Single(fragile).GetMessage(null),
             StringComparison.Ordinal
         );
-        Assert.Empty(await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(Sources("ResilientShop", "Orders")));
-        Assert.Empty(await new RuleTest { Analyzer = new Spof1001Analyzer() }.RunAsync(Sources("ResilientShop", "Orders")));
+        Assert.Empty(await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(ReadSources("ResilientShop", "Orders")));
+        Assert.Empty(await new RuleTest { Analyzer = new Spof1001Analyzer() }.RunAsync(ReadSources("ResilientShop", "Orders")));
     }
 
     [Fact]
-    public void The_home_page_is_drawn_without_what_does_not_answer()
+    public void The_home_page_renders_without_unavailable_services()
     {
-        var clients = ClientCode.Of(Sources("FragileShop", "Storefront"));
+        var clients = ClientCode.ExtractClients(ReadSources("FragileShop", "Storefront"));
         Assert.Equal(
             [("CatalogueClient", "Services:Catalogue"), ("OrdersClient", "Orders:BaseUrl")],
             clients.Select(c => (c.Name, c.Address.Key ?? ""))
@@ -52,9 +52,9 @@ public sealed class SampleShopTests
     }
 
     [Fact]
-    public void The_resilient_order_service_states_its_attempts()
+    public void The_resilient_order_service_specifies_its_attempt_count()
     {
-        var stripe = ClientCode.Of(Sources("ResilientShop", "Orders")).Single(c => c.Name == "StripePayments");
+        var stripe = ClientCode.ExtractClients(ReadSources("ResilientShop", "Orders")).Single(c => c.Name == "StripePayments");
         Assert.Equal(
             (true, 3, 6d, "Payments:BaseUrl"),
             (stripe.Resilience.HasRetry, stripe.Resilience.Retries, stripe.Resilience.TimeoutSeconds, stripe.Address.Key)
@@ -62,10 +62,10 @@ public sealed class SampleShopTests
         Assert.Equal(CallOutcome.Substitutes, Assert.Single(stripe.Calls).Outcome);
     }
 
-    private static string[] Sources(string shop, string project) =>
+    private static string[] ReadSources(string shop, string project) =>
         [
             .. Directory
-                .GetFiles(Checkout.Folder("samples", shop, "src", project), "*.cs")
+                .GetFiles(Checkout.GetFolder("samples", shop, "src", project), "*.cs")
                 .Order(StringComparer.Ordinal)
                 .Select(File.ReadAllText),
         ];

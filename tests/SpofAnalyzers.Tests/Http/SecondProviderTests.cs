@@ -19,16 +19,16 @@ public sealed class SecondProviderTests
         builder.Services.AddHttpClient<Mollie>();
         """;
 
-    private static Dictionary<string, CallSite> Calls(string checkout) =>
+    private static Dictionary<string, ClientCallSite> GetCallSites(string checkout) =>
         ClientCode
-            .Of(Registrations, Providers, checkout)
+            .ExtractClients(Registrations, Providers, checkout)
             .Where(c => c.Calls.Count > 0)
             .ToDictionary(c => c.Name, c => Assert.Single(c.Calls));
 
     [Fact]
     public void A_typed_client_called_in_the_handler_of_another_is_its_alternative()
     {
-        var calls = Calls(
+        var calls = GetCallSites(
             """
             class Checkout(Stripe stripe, Adyen adyen)
             {
@@ -36,16 +36,16 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.Equal((CallOutcome.Substitutes, false), (calls["Stripe"].Outcome, calls["Stripe"].IsAlternative));
-        Assert.Equal((CallOutcome.Propagates, true), (calls["Adyen"].Outcome, calls["Adyen"].IsAlternative));
-        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].AlternativeOf);
-        Assert.Empty(calls["Stripe"].AlternativeOf);
+        Assert.Equal((CallOutcome.Substitutes, false), (calls["Stripe"].Outcome, calls["Stripe"].IsFallback));
+        Assert.Equal((CallOutcome.Propagates, true), (calls["Adyen"].Outcome, calls["Adyen"].IsFallback));
+        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].PrimaryCallLocations);
+        Assert.Empty(calls["Stripe"].PrimaryCallLocations);
     }
 
     [Fact]
-    public void Protection_at_the_registration_does_not_hide_who_stands_in_for_whom()
+    public void Resilience_in_the_registration_does_not_hide_the_fallback_relationship()
     {
-        var clients = ClientCode.Of(
+        var clients = ClientCode.ExtractClients(
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHttpClient<Stripe>().AddStandardResilienceHandler();
@@ -61,14 +61,14 @@ public sealed class SecondProviderTests
         );
         Assert.Equal(
             [(CallOutcome.Substitutes, false), (CallOutcome.Propagates, true)],
-            clients.Where(c => c.IsRegistered).Select(c => (c.Calls[0].Outcome, c.Calls[0].IsAlternative))
+            clients.Where(c => c.IsRegistered).Select(c => (c.Calls[0].Outcome, c.Calls[0].IsFallback))
         );
     }
 
     [Fact]
-    public void A_need_of_its_own_elsewhere_outweighs_the_use_as_alternative()
+    public void A_direct_dependency_elsewhere_takes_precedence_over_use_as_a_fallback()
     {
-        var calls = Calls(
+        var calls = GetCallSites(
             """
             class Checkout(Stripe stripe, Adyen adyen)
             {
@@ -77,14 +77,14 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.False(calls["Adyen"].IsAlternative);
+        Assert.False(calls["Adyen"].IsFallback);
         Assert.Equal(CallOutcome.Propagates, calls["Adyen"].Outcome);
     }
 
     [Fact]
-    public void A_third_provider_stands_in_for_the_second_and_the_second_for_the_first()
+    public void A_third_provider_is_the_fallback_for_the_second_and_the_second_for_the_first()
     {
-        var calls = Calls(
+        var calls = GetCallSites(
             """
             class Checkout(Stripe stripe, Adyen adyen, Mollie mollie)
             {
@@ -99,8 +99,8 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.Equal([calls["Adyen"].Location], calls["Mollie"].AlternativeOf);
-        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].AlternativeOf);
+        Assert.Equal([calls["Adyen"].Location], calls["Mollie"].PrimaryCallLocations);
+        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].PrimaryCallLocations);
         Assert.Equal(
             [CallOutcome.Substitutes, CallOutcome.Substitutes, CallOutcome.Propagates],
             new[] { "Stripe", "Adyen", "Mollie" }.Select(n => calls[n].Outcome)
@@ -108,9 +108,9 @@ public sealed class SecondProviderTests
     }
 
     [Fact]
-    public void A_chain_over_two_methods_ends_at_what_the_inner_one_tries_last()
+    public void A_fallback_chain_across_two_methods_ends_at_the_last_call_of_the_inner_method()
     {
-        var calls = Calls(
+        var calls = GetCallSites(
             """
             class Checkout(Stripe stripe, Adyen adyen, Mollie mollie)
             {
@@ -119,8 +119,8 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.Equal([calls["Adyen"].Location], calls["Mollie"].AlternativeOf);
-        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].AlternativeOf);
+        Assert.Equal([calls["Adyen"].Location], calls["Mollie"].PrimaryCallLocations);
+        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].PrimaryCallLocations);
     }
 
     [Theory]
@@ -128,10 +128,10 @@ public sealed class SecondProviderTests
         "try { await adyen.Answer(); } catch (HttpRequestException e) { throw new InvalidOperationException(\"no provider\", e); }"
     )]
     [InlineData("var second = await adyen.Answer(); if (!second) { throw new InvalidOperationException(\"no provider\"); }")]
-    public void The_error_when_the_alternative_fails_too_does_not_make_the_first_a_need(string handler)
+    public void Throwing_when_the_fallback_also_fails_does_not_make_the_first_provider_a_hard_dependency(string handler)
     {
         var calls = ClientCode
-            .Of(
+            .ExtractClients(
                 Registrations,
                 Providers.Replace(
                     "public class Adyen(HttpClient http) : IPay {",
@@ -147,13 +147,13 @@ public sealed class SecondProviderTests
             )
             .ToDictionary(c => c.Name, c => c.Calls.FirstOrDefault());
         Assert.Equal(CallOutcome.Substitutes, calls["Stripe"]!.Outcome);
-        Assert.True(calls["Adyen"]!.IsAlternative);
+        Assert.True(calls["Adyen"]!.IsFallback);
     }
 
     [Fact]
-    public void A_call_that_reports_the_failure_before_it_is_thrown_again_leaves_the_first_a_need()
+    public void A_call_that_reports_the_failure_before_a_rethrow_is_not_a_fallback()
     {
-        var calls = Calls(
+        var calls = GetCallSites(
             """
             class Checkout(Stripe stripe, Adyen adyen)
             {
@@ -161,14 +161,14 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.Equal((CallOutcome.Propagates, false), (calls["Stripe"].Outcome, calls["Stripe"].IsAlternative));
-        Assert.True(calls["Adyen"].IsAlternative);
+        Assert.Equal((CallOutcome.Propagates, false), (calls["Stripe"].Outcome, calls["Stripe"].IsFallback));
+        Assert.True(calls["Adyen"].IsFallback);
     }
 
     [Fact]
-    public void Two_of_one_interface_stand_in_for_each_other_whichever_is_first()
+    public void Two_implementations_of_an_interface_are_fallbacks_for_each_other_in_either_order()
     {
-        var calls = Calls(
+        var calls = GetCallSites(
             """
             class Checkout([FromKeyedServices("a")] IPay first, [FromKeyedServices("b")] IPay second)
             {
@@ -176,14 +176,14 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.Equal([calls["Adyen"].Location], calls["Stripe"].AlternativeOf);
-        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].AlternativeOf);
+        Assert.Equal([calls["Adyen"].Location], calls["Stripe"].PrimaryCallLocations);
+        Assert.Equal([calls["Stripe"].Location], calls["Adyen"].PrimaryCallLocations);
     }
 
     [Fact]
-    public void The_same_provider_asked_again_is_no_alternative_to_itself()
+    public void Calling_the_same_provider_again_is_not_a_fallback()
     {
-        var calls = Calls(
+        var calls = GetCallSites(
             """
             class Checkout(IPay pay, Stripe stripe)
             {
@@ -191,13 +191,13 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.Equal([calls["Stripe"].Location], calls["Stripe"].AlternativeOf);
+        Assert.Equal([calls["Stripe"].Location], calls["Stripe"].PrimaryCallLocations);
     }
 
     [Fact]
-    public void What_failed_before_may_be_no_call_of_a_client()
+    public void A_fallback_can_follow_a_failure_that_is_not_a_client_call()
     {
-        var call = Calls(
+        var call = GetCallSites(
             """
             class Checkout(Stripe stripe)
             {
@@ -205,14 +205,14 @@ public sealed class SecondProviderTests
             }
             """
         )["Stripe"];
-        Assert.True(call.IsAlternative);
-        Assert.Empty(call.AlternativeOf);
+        Assert.True(call.IsFallback);
+        Assert.Empty(call.PrimaryCallLocations);
     }
 
     [Fact]
-    public void Two_static_clients_in_one_method()
+    public void A_fallback_between_two_static_clients_in_one_method_is_recognized()
     {
-        var clients = ClientCode.Of(
+        var clients = ClientCode.ExtractClients(
             """
             class Checkout
             {
@@ -228,6 +228,6 @@ public sealed class SecondProviderTests
             }
             """
         );
-        Assert.Equal([clients[0].Calls[0].Location], clients[1].Calls[0].AlternativeOf);
+        Assert.Equal([clients[0].Calls[0].Location], clients[1].Calls[0].PrimaryCallLocations);
     }
 }

@@ -2,14 +2,14 @@ using SpofAnalyzers.Flow;
 
 namespace SpofAnalyzers.Tests.Http;
 
-/// <summary>A handler that goes on decides nothing: the code after it does.</summary>
+/// <summary>Verifies that the code after a handler that swallows a failure determines the outcome.</summary>
 public sealed class SwallowedFailureTests
 {
-    private static CallOutcome Outcome(string body) =>
+    private static CallOutcome GetOutcome(string body) =>
         Assert
             .Single(
                 ClientCode
-                    .One(
+                    .ExtractSingleClient(
                         $$"""
                         using System.Runtime.ExceptionServices;
                         using System.Diagnostics.CodeAnalysis;
@@ -115,8 +115,8 @@ public sealed class SwallowedFailureTests
     [InlineData(
         "async Task Get(HttpContext c) { try { await Http.GetStringAsync(\"x\"); } catch (HttpRequestException) { c.Response.StatusCode = 503; return; } }"
     )]
-    public void A_failure_that_comes_back_after_the_handler_is_no_substitute(string body) =>
-        Assert.Equal(CallOutcome.Rethrows, Outcome(body));
+    public void A_failure_that_resurfaces_after_the_handler_is_not_a_fallback(string body) =>
+        Assert.Equal(CallOutcome.Rethrows, GetOutcome(body));
 
     [Theory]
     [InlineData(
@@ -128,8 +128,8 @@ public sealed class SwallowedFailureTests
     [InlineData(
         "async Task<string> Get() { var r = await Try(); if (r is null) { throw new InvalidOperationException(); } return r; } async Task<string?> Try() { string? r = null; try { r = await Http.GetStringAsync(\"x\"); } catch (HttpRequestException) { } return r; }"
     )]
-    public void A_failure_told_by_the_answer_comes_back_where_the_caller_throws(string body) =>
-        Assert.Equal(CallOutcome.Rethrows, Outcome(body));
+    public void A_failure_returned_as_a_result_propagates_if_the_caller_throws(string body) =>
+        Assert.Equal(CallOutcome.Rethrows, GetOutcome(body));
 
     [Theory]
     [InlineData(
@@ -183,8 +183,8 @@ public sealed class SwallowedFailureTests
     [InlineData(
         "async Task<string> Get() { string? r = null; try { try { r = await Http.GetStringAsync(\"x\"); } catch (HttpRequestException) { } if (r is null) throw new InvalidOperationException(); return r; } catch (Exception) { return \"none\"; } }"
     )]
-    public void A_handler_whose_code_goes_on_without_the_answer_substitutes(string body) =>
-        Assert.Equal(CallOutcome.Substitutes, Outcome(body));
+    public void A_handler_followed_by_code_that_does_not_need_the_response_is_a_fallback(string body) =>
+        Assert.Equal(CallOutcome.Substitutes, GetOutcome(body));
 
     [Theory]
     [InlineData(
@@ -199,5 +199,6 @@ public sealed class SwallowedFailureTests
     [InlineData(
         "async Task<string> Get(Dictionary<string, string> cache) { try { return await Http.GetStringAsync(\"x\"); } catch (HttpRequestException) { } if (cache.TryGetValue(\"x\", out var old)) { return old; } throw new InvalidOperationException(); }"
     )]
-    public void What_the_code_leaves_open_is_unknown(string body) => Assert.Equal(CallOutcome.Unknown, Outcome(body));
+    public void An_outcome_that_the_code_does_not_determine_is_unknown(string body) =>
+        Assert.Equal(CallOutcome.Unknown, GetOutcome(body));
 }

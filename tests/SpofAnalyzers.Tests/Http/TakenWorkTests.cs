@@ -2,14 +2,16 @@ using SpofAnalyzers.Flow;
 
 namespace SpofAnalyzers.Tests.Http;
 
-/// <summary>Who takes work and only notes that it failed has lost that piece of work; who asks again in the next round has not.</summary>
+/// <summary>
+/// Code that dequeues a work item and only logs its failure loses the item. Code that polls again in the next iteration does not.
+/// </summary>
 public sealed class TakenWorkTests
 {
-    private static CallOutcome Outcome(string body) =>
+    private static CallOutcome GetOutcome(string body) =>
         Assert
             .Single(
                 ClientCode
-                    .One(
+                    .ExtractSingleClient(
                         $$"""
                         using System.Collections.Concurrent;
                         using System.Threading.Channels;
@@ -44,8 +46,8 @@ public sealed class TakenWorkTests
     [InlineData(
         "async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Send(t); } catch (Exception e) { log.LogError(e, \"x\"); } } } async Task Send(Text t) => await Http.GetStringAsync(t.Number);"
     )]
-    public void A_loop_that_skips_the_work_it_took_leaves_open_what_is_lost(string body) =>
-        Assert.Equal(CallOutcome.Unknown, Outcome(body));
+    public void A_loop_that_skips_a_dequeued_item_has_an_unknown_outcome(string body) =>
+        Assert.Equal(CallOutcome.Unknown, GetOutcome(body));
 
     [Theory]
     [InlineData(
@@ -66,17 +68,17 @@ public sealed class TakenWorkTests
     [InlineData(
         "async Task Run(Text[] all) { foreach (var t in all) { try { await Http.GetStringAsync(t.Number); } catch (Exception e) { log.LogError(e, \"x\"); } } }"
     )]
-    public void A_round_that_goes_on_with_something_else_has_a_substitute(string body) =>
-        Assert.Equal(CallOutcome.Substitutes, Outcome(body));
+    public void An_iteration_that_continues_with_an_alternative_has_a_fallback(string body) =>
+        Assert.Equal(CallOutcome.Substitutes, GetOutcome(body));
 
     [Fact]
-    public void A_message_whose_handler_only_notes_the_failure_is_skipped() =>
+    public void A_message_whose_handler_only_logs_the_failure_is_skipped() =>
         Assert.Equal(
             CallOutcome.Unknown,
             Assert
                 .Single(
                     ClientCode
-                        .One(
+                        .ExtractSingleClient(
                             """
                             using MassTransit;
                             public record Text(string Number);

@@ -4,7 +4,9 @@ using SpofAnalyzers.Flow;
 
 namespace SpofAnalyzers.Tests.Http;
 
-/// <summary>Calls through the library of a vendor lead to the vendor, though no code names its address.</summary>
+/// <summary>
+/// Verifies that calls through a vendor's library are attributed to the vendor even though the code contains no address.
+/// </summary>
 public sealed class VendorClientTests
 {
     private const string Stripe = "using Stripe;\n";
@@ -36,11 +38,11 @@ public sealed class VendorClientTests
         "new ChatClient(\"gpt\", \"key\").CompleteChatAsync(\"hello\")",
         "OpenAI https://api.openai.com CompleteChatAsync False"
     )]
-    public void A_call_through_the_library_leads_to_the_vendor(string import, string call, string expected)
+    public void A_library_call_is_attributed_to_the_vendor(string import, string call, string expected)
     {
-        var client = ClientCode.One($"{import}\nclass Shop {{ public Task Run() => {call}; }}");
+        var client = ClientCode.ExtractSingleClient($"{import}\nclass Shop {{ public Task Run() => {call}; }}");
         var site = Assert.Single(client.Calls);
-        Assert.Equal(expected, $"{client.Name} {client.Address.Text} {site.Method} {site.IsUnsafe}");
+        Assert.Equal(expected, $"{client.Name} {client.Address.Text} {site.Method} {site.IsUnsafeHttpMethod}");
         Assert.Equal((ClientKind.Library, false), (client.Kind, client.IsMatchedByName));
     }
 
@@ -50,15 +52,15 @@ public sealed class VendorClientTests
     [InlineData("new StripeClient(\"sk\")")]
     [InlineData("new SendGrid.Helpers.Mail.SendGridMessage().SetFrom(\"a@b.example\")")]
     [InlineData("new OpenAI.OpenAIClient(\"key\").GetChatClient(\"gpt\")")]
-    public void What_stays_in_the_process_is_no_call(string statement) =>
-        Assert.Empty(ClientCode.Of(Stripe + "class Shop { public void Run() { " + statement + "; } }"));
+    public void An_in_process_operation_is_not_a_remote_call(string statement) =>
+        Assert.Empty(ClientCode.ExtractClients(Stripe + "class Shop { public void Run() { " + statement + "; } }"));
 
     [Fact]
     public void All_calls_of_one_vendor_are_one_client() =>
         Assert.Equal(
             ["CreateAsync", "GetAsync"],
             ClientCode
-                .One(
+                .ExtractSingleClient(
                     Stripe + "class Charges { public Task Run() => new ChargeService().CreateAsync(new ChargeCreateOptions()); }",
                     Stripe + "class Refunds { public Task Run() => new RefundService().GetAsync(\"re_1\"); }"
                 )
@@ -71,20 +73,22 @@ public sealed class VendorClientTests
         "new StripeClient(new StripeClientOptions { ApiKey = \"sk\", ApiBase = \"http://stripe-mock:12111\" })",
         "http://stripe-mock:12111"
     )]
-    public void The_address_that_the_library_is_told_counts(string client, string address) =>
+    public void An_address_configured_for_the_library_is_used(string client, string address) =>
         Assert.Equal(
             address,
             ClientCode
-                .One(Stripe + "class Shop { public Task Run() => new ChargeService(" + client + ").GetAsync(\"ch_1\"); }")
+                .ExtractSingleClient(
+                    Stripe + "class Shop { public Task Run() => new ChargeService(" + client + ").GetAsync(\"ch_1\"); }"
+                )
                 .Address.Text
         );
 
     [Fact]
-    public void Two_addresses_leave_it_open() =>
+    public void Two_configured_addresses_make_the_address_unknown() =>
         Assert.Equal(
             "clients of Stripe are configured with different addresses",
             ClientCode
-                .One(
+                .ExtractSingleClient(
                     Stripe
                         + """
                         class Shop
@@ -98,9 +102,9 @@ public sealed class VendorClientTests
         );
 
     [Fact]
-    public void A_second_vendor_in_the_handler_stands_in_for_the_first()
+    public void A_second_vendor_in_the_handler_is_a_fallback_for_the_first()
     {
-        var clients = ClientCode.Of(
+        var clients = ClientCode.ExtractClients(
             """
             using SendGrid;
             using SendGrid.Helpers.Mail;
@@ -118,12 +122,12 @@ public sealed class VendorClientTests
     }
 
     [Fact]
-    public void No_rule_judges_a_library() =>
+    public void No_rule_reports_a_vendor_library_client() =>
         Assert.Empty(
             HttpFacts
-                .OfCompilation(
+                .GetAllClients(
                     ClientCode
-                        .Context(
+                        .CreateContext(
                             FactOptions.Default,
                             Stripe + "class Shop { public Task Run() => new ChargeService().GetAsync(\"ch_1\"); }"
                         )

@@ -8,8 +8,8 @@ namespace SpofAnalyzers.Tests.Libraries;
 public sealed class BuiltInModelTests
 {
     /// <summary>
-    /// What is connected to and by which address; a statement; and, for a library that the tests do not reference, its assembly with the members
-    /// that the statement uses, as the real package declares them.
+    /// Each row has the expected technology and address, and a statement. For a library that the tests do not reference, it also
+    /// has the assembly name and the members that the statement uses, declared as in the real package.
     /// </summary>
     public static TheoryData<string, string, string, string> Samples =>
         new()
@@ -117,30 +117,30 @@ public sealed class BuiltInModelTests
             { "Database ?", "System.Data.Common.DbProviderFactories.GetFactory(args[0]).CreateConnection()", "", "" },
             {
                 "SqlServer Server=sql",
-                Hangfire("UseSqlServerStorage(\"Server=sql\")"),
+                CreateHangfireStatement("UseSqlServerStorage(\"Server=sql\")"),
                 "Hangfire.SqlServer",
-                HangfireStorage("UseSqlServerStorage", "nameOrConnectionString")
+                DeclareHangfireStorage("UseSqlServerStorage", "nameOrConnectionString")
             },
             {
                 "PostgreSql Host=pg",
-                Hangfire("UsePostgreSqlStorage(\"Host=pg\")"),
+                CreateHangfireStatement("UsePostgreSqlStorage(\"Host=pg\")"),
                 "Hangfire.PostgreSql",
-                HangfireStorage("UsePostgreSqlStorage", "connectionString")
+                DeclareHangfireStorage("UsePostgreSqlStorage", "connectionString")
             },
             {
                 "Redis redis:6379",
-                Hangfire("UseRedisStorage(\"redis:6379\")"),
+                CreateHangfireStatement("UseRedisStorage(\"redis:6379\")"),
                 "Hangfire.Redis.StackExchange",
-                HangfireStorage("UseRedisStorage", "nameOrConnectionString")
+                DeclareHangfireStorage("UseRedisStorage", "nameOrConnectionString")
             },
             {
                 "MongoDb mongodb://m",
-                Hangfire("UseMongoStorage(\"mongodb://m\")"),
+                CreateHangfireStatement("UseMongoStorage(\"mongodb://m\")"),
                 "Hangfire.Mongo",
-                HangfireStorage("UseMongoStorage", "connectionString")
+                DeclareHangfireStorage("UseMongoStorage", "connectionString")
             },
-            { "SqlServer Server=sql", Quartz("UseSqlServer(\"Server=sql\")"), "", "" },
-            { "PostgreSql Host=pg", Quartz("UsePostgres(o => o.ConnectionString = \"Host=pg\")"), "", "" },
+            { "SqlServer Server=sql", CreateQuartzSource("UseSqlServer(\"Server=sql\")"), "", "" },
+            { "PostgreSql Host=pg", CreateQuartzSource("UsePostgres(o => o.ConnectionString = \"Host=pg\")"), "", "" },
             {
                 "OpenId https://login",
                 "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")",
@@ -161,9 +161,14 @@ public sealed class BuiltInModelTests
                     public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
                     """
             },
-            { "MySql Server=my", Quartz("UseMySqlConnector(o => o.ConnectionString = \"Server=my\")"), "", "" },
-            { "Oracle Data Source=ora", Quartz("UseOracle(\"Data Source=ora\")"), "", "" },
-            { "Database Server=a", Quartz("UseGenericDatabase(\"a\", o => o.ConnectionString = \"Server=a\")"), "", "" },
+            { "MySql Server=my", CreateQuartzSource("UseMySqlConnector(o => o.ConnectionString = \"Server=my\")"), "", "" },
+            { "Oracle Data Source=ora", CreateQuartzSource("UseOracle(\"Data Source=ora\")"), "", "" },
+            {
+                "Database Server=a",
+                CreateQuartzSource("UseGenericDatabase(\"a\", o => o.ConnectionString = \"Server=a\")"),
+                "",
+                ""
+            },
             {
                 "Elasticsearch http://es:9200",
                 "new Elastic.Clients.Elasticsearch.ElasticsearchClientSettings(new Uri(\"http://es:9200\"))",
@@ -320,7 +325,7 @@ public sealed class BuiltInModelTests
             },
         };
 
-    /// <summary>Of the rows that only an integration of Aspire makes: what is connected to, the method, and its assembly.</summary>
+    /// <summary>The technology, method, and assembly of each model that only an Aspire integration uses.</summary>
     public static TheoryData<string, string, string> Integrations =>
         new()
         {
@@ -344,45 +349,48 @@ public sealed class BuiltInModelTests
             { "OpenId", "AddKeycloakOpenIdConnect", "Aspire.Keycloak.Authentication" },
         };
 
-    private static FactProbe ProbeOfIntegration(string method, string assembly)
+    private static FactProbe CreateIntegrationProbe(string method, string assembly)
     {
         var (receiver, type, name) =
             method == "AddAzureKeyVaultSecrets" ? (".Configuration", "Configuration.IConfigurationManager", "connectionName")
             : method.Contains("Keycloak", StringComparison.Ordinal)
                 ? (".Services.AddAuthentication()", "AspNetCore.Authentication.AuthenticationBuilder", "serviceName")
             : ("", "IHostApplicationBuilder", "connectionName");
-        return Probe(
+        return CreateProbe(
             $"WebApplication.CreateBuilder(){receiver}.{method}(\"one\")",
             assembly,
             $"namespace Microsoft.Extensions.Hosting; public static class Setup {{ public static void {method}(this {type} builder, string {name}) {{ }} }}"
         );
     }
 
-    private static string Hangfire(string storage) => "new HangfireConfiguration()." + storage;
+    private static string CreateHangfireStatement(string storage) => "new HangfireConfiguration()." + storage;
 
-    private static string HangfireStorage(string method, string parameter) =>
+    private static string DeclareHangfireStorage(string method, string parameter) =>
         $$"""
             public interface IGlobalConfiguration { }
             public class HangfireConfiguration : IGlobalConfiguration { }
             public static class StorageExtensions { public static IGlobalConfiguration {{method}}(this IGlobalConfiguration configuration, string {{parameter}}) => configuration; }
             """;
 
-    private static string Quartz(string storage) =>
+    private static string CreateQuartzSource(string storage) =>
         $"WebApplication.CreateBuilder().Services.AddQuartz(q => q.UsePersistentStore(s => s.{storage}))";
 
-    private static FactProbe Probe(string statement, string assembly, string declarations) =>
-        new($"using Quartz;\n{statement};", libraries: assembly.Length == 0 ? [] : [DeclaredLibrary.Of(assembly, declarations)]);
+    private static FactProbe CreateProbe(string statement, string assembly, string declarations) =>
+        new(
+            $"using Quartz;\n{statement};",
+            libraries: assembly.Length == 0 ? [] : [DeclaredLibrary.CreateReference(assembly, declarations)]
+        );
 
     [Theory]
     [MemberData(nameof(Samples))]
-    public void A_library_of_the_table_is_found_with_its_address(
+    public void A_built_in_library_is_found_with_its_address(
         string expected,
         string statement,
         string assembly,
         string declarations
     )
     {
-        var fact = Assert.Single(Probe(statement, assembly, declarations).Connections);
+        var fact = Assert.Single(CreateProbe(statement, assembly, declarations).Connections);
         Assert.Equal(expected, $"{fact.Server} {fact.Address.Text ?? "?"}");
     }
 
@@ -390,7 +398,7 @@ public sealed class BuiltInModelTests
     [MemberData(nameof(Integrations))]
     public void An_integration_is_found_with_its_name(string server, string method, string assembly)
     {
-        var fact = Assert.Single(ProbeOfIntegration(method, assembly).Connections);
+        var fact = Assert.Single(CreateIntegrationProbe(method, assembly).Connections);
         Assert.Equal(
             (server, server == "OpenId" ? "https+http://one" : "ConnectionStrings:one"),
             (fact.Server.Name, fact.Address.Key ?? fact.Address.Text)
@@ -402,8 +410,8 @@ public sealed class BuiltInModelTests
     {
         var sampled = Samples
             .Select(s => s.Data)
-            .SelectMany(s => Probe(s.Item2, s.Item3, s.Item4).Libraries)
-            .Concat(Integrations.Select(s => s.Data).SelectMany(s => ProbeOfIntegration(s.Item2, s.Item3).Libraries))
+            .SelectMany(s => CreateProbe(s.Item2, s.Item3, s.Item4).Libraries)
+            .Concat(Integrations.Select(s => s.Data).SelectMany(s => CreateIntegrationProbe(s.Item2, s.Item3).Libraries))
             .ToHashSet();
         Assert.Equal(
             [],

@@ -8,8 +8,8 @@ namespace SpofAnalyzers.Tests.Libraries;
 /// <summary>Custom library models in the analyzers: their errors, their precedence, and the rules that use them.</summary>
 public sealed class LibraryReaderTests
 {
-    private static Catalogue Read(string library) =>
-        Catalogue.FromText(SourceText.From($"{{ \"libraries\": [\n{{ {library} }},\n{{ \"notes\": \"valid\" }}] }}"));
+    private static ParsedCatalog Read(string library) =>
+        ParsedCatalog.FromText(SourceText.From($"{{ \"libraries\": [\n{{ {library} }},\n{{ \"notes\": \"valid\" }}] }}"));
 
     [Theory]
     [InlineData("package: 'A'", "'package' is not a known property")]
@@ -58,18 +58,18 @@ public sealed class LibraryReaderTests
 
         var problem = Assert.Single(catalogue.Problems);
         Assert.Contains(reason, problem.Reason, StringComparison.Ordinal);
-        Assert.Equal(2, problem.At.Line);
+        Assert.Equal(2, problem.Position.Line);
         Assert.Contains("valid", Assert.Single(catalogue.Libraries).Definition, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_remote_call_matches_only_on_its_own_type()
     {
-        var calls = Read(""" "remoteCalls": ["A.IClient.Start", "A.Handle.Signal"] """).Libraries[0].Calls!;
+        var calls = Read(""" "remoteCalls": ["A.IClient.Start", "A.Handle.Signal"] """).Libraries[0].RemoteCalls!;
 
-        Assert.True(calls.Include("IClient", "Start"));
-        Assert.True(calls.Include("Handle", "Signal"));
-        Assert.False(calls.Include("IClient", "Signal"));
+        Assert.True(calls.Contains("IClient", "Start"));
+        Assert.True(calls.Contains("Handle", "Signal"));
+        Assert.False(calls.Contains("IClient", "Signal"));
     }
 
     [Fact]

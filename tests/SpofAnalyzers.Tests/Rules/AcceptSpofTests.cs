@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Tests.Rules;
 public sealed class AcceptSpofTests
 {
     private static readonly string Attribute = File.ReadAllText(
-        Path.Combine(Checkout.Folder("src", "SpofAnalyzers.Annotations"), "AcceptSpofAttribute.cs")
+        Path.Combine(Checkout.GetFolder("src", "SpofAnalyzers.Annotations"), "AcceptSpofAttribute.cs")
     );
 
     private static Task VerifyAsync(string program, string? attribute = null) =>
@@ -16,7 +16,7 @@ public sealed class AcceptSpofTests
             attribute ?? Attribute
         );
 
-    private static string Program(
+    private static string CreateProgram(
         string assembly = "",
         string type = "",
         string member = "",
@@ -35,34 +35,34 @@ public sealed class AcceptSpofTests
             """;
 
     [Fact]
-    public Task Without_an_acceptance_the_finding_is_reported() => VerifyAsync(Program(client: "[|new HttpClient()|]"));
+    public Task Without_an_acceptance_the_finding_is_reported() => VerifyAsync(CreateProgram(client: "[|new HttpClient()|]"));
 
     [Theory]
     [InlineData("[assembly: SpofAnalyzers.AcceptSpof(\"SPOF3006\")]", "", "")]
     [InlineData("", "[SpofAnalyzers.AcceptSpof(\"SPOF3006\", Owner = \"team\", Until = \"2027-01-31\", Reason = \"moves\")]", "")]
     [InlineData("", "", "[SpofAnalyzers.AcceptSpof(\"SPOF3006\")]")]
     [InlineData("", "", "[SpofAnalyzers.AcceptSpof(\"SPOF1001\"), SpofAnalyzers.AcceptSpof(\"spof3006\")]")]
-    public Task An_acceptance_around_the_place_silences_the_rule(string assembly, string type, string member) =>
-        VerifyAsync(Program(assembly, type, member));
+    public Task An_enclosing_acceptance_suppresses_the_diagnostic(string assembly, string type, string member) =>
+        VerifyAsync(CreateProgram(assembly, type, member));
 
     [Fact]
-    public Task The_day_is_not_judged_here() =>
-        VerifyAsync(Program(member: "[SpofAnalyzers.AcceptSpof(\"SPOF3006\", Until = \"2001-01-01\")]"));
+    public Task The_analyzer_does_not_check_the_expiry_date() =>
+        VerifyAsync(CreateProgram(member: "[SpofAnalyzers.AcceptSpof(\"SPOF3006\", Until = \"2001-01-01\")]"));
 
     [Fact]
-    public Task An_acceptance_of_another_part_of_the_type_counts() =>
-        VerifyAsync(Program() + "\n[SpofAnalyzers.AcceptSpof(\"SPOF3006\")] partial class Prices;");
+    public Task An_acceptance_on_another_part_of_a_partial_type_applies() =>
+        VerifyAsync(CreateProgram() + "\n[SpofAnalyzers.AcceptSpof(\"SPOF3006\")] partial class Prices;");
 
     [Theory]
     [InlineData("[SpofAnalyzers.AcceptSpof(\"SPOF3001\")]")]
     [InlineData("[SpofAnalyzers.AcceptSpof(\"SPOF3006\")] static readonly int Other = 1;")]
-    public Task An_acceptance_of_something_else_does_not(string member) =>
-        VerifyAsync(Program(member: member, client: "[|new HttpClient()|]"));
+    public Task An_unrelated_acceptance_does_not_suppress_the_diagnostic(string member) =>
+        VerifyAsync(CreateProgram(member: member, client: "[|new HttpClient()|]"));
 
     [Fact]
-    public Task An_attribute_of_that_name_from_elsewhere_does_not() =>
+    public Task Another_attribute_with_the_same_name_does_not_suppress_the_diagnostic() =>
         VerifyAsync(
-            Program(member: "[Mine.AcceptSpof(\"SPOF3006\")]", client: "[|new HttpClient()|]"),
+            CreateProgram(member: "[Mine.AcceptSpof(\"SPOF3006\")]", client: "[|new HttpClient()|]"),
             "namespace Mine { class AcceptSpofAttribute(string rule) : Attribute { public string Rule => rule; } }"
         );
 

@@ -16,7 +16,7 @@ public sealed class CatalogueTests
         }
         """;
 
-    private static Catalogue Read(string text) => Catalogue.FromText(SourceText.From(text));
+    private static ParsedCatalog Read(string text) => ParsedCatalog.FromText(SourceText.From(text));
 
     [Fact]
     public void All_topics_are_read()
@@ -39,11 +39,14 @@ public sealed class CatalogueTests
         "{ \"stateTypes\": { \"critical\": [\" \"], \"other\": 1 } }",
         "1:32 an item of 'critical' must be a non-empty string; 1:38 'other' is not a known property"
     )]
-    public void What_is_not_understood_is_told_with_its_place(string text, string problems) =>
-        Assert.Equal(problems, string.Join("; ", Read(text).Problems.Select(p => $"{p.At.Line}:{p.At.Column} {p.Reason}")));
+    public void Invalid_content_is_reported_with_its_location(string text, string problems) =>
+        Assert.Equal(
+            problems,
+            string.Join("; ", Read(text).Problems.Select(p => $"{p.Position.Line}:{p.Position.Column} {p.Reason}"))
+        );
 
     [Fact]
-    public void A_wrong_entry_spoils_no_other() =>
+    public void An_invalid_entry_does_not_affect_the_others() =>
         Assert.Equal(["A", "B"], Read("""{ "unknown": {}, "resilienceMethods": ["A", 1, "B"] }""").ResilienceMethods);
 
     [Theory]
@@ -52,11 +55,11 @@ public sealed class CatalogueTests
     [InlineData(@"C:\packages\Contoso.spof.catalogue.json", true)]
     [InlineData("myspof.catalogue.json", false)]
     [InlineData("appsettings.json", false)]
-    public void A_catalogue_is_known_by_its_name(string path, bool isCatalogue) =>
-        Assert.Equal(isCatalogue, Catalogue.IsCatalogue(path));
+    public void A_catalog_is_recognized_by_its_file_name(string path, bool isCatalogue) =>
+        Assert.Equal(isCatalogue, ParsedCatalog.IsCatalogPath(path));
 
     [Fact]
-    public void The_file_nearest_to_the_project_counts_first_and_packages_last()
+    public void The_file_nearest_to_the_project_has_the_highest_precedence_and_packages_the_lowest()
     {
         var files = new (string Path, SourceText Text)[]
         {
@@ -64,7 +67,10 @@ public sealed class CatalogueTests
             Of("/r/spof.catalogue.json", "root"),
             Of("/r/app/spof.catalogue.json", "near"),
         };
-        Assert.Equal(["near", "root", "package"], Catalogue.In(files).Select(c => c.ResilienceMethods.Single()));
+        Assert.Equal(
+            ["near", "root", "package"],
+            ParsedCatalog.ReadInPrecedenceOrder(files).Select(c => c.ResilienceMethods.Single())
+        );
 
         static (string, SourceText) Of(string path, string method) =>
             (path, SourceText.From($$"""{ "resilienceMethods": ["{{method}}"] }"""));
@@ -79,7 +85,7 @@ public sealed class CatalogueTests
         """;
 
     [Fact]
-    public Task A_method_of_a_catalogue_is_resilience() =>
+    public Task A_method_listed_in_a_catalog_counts_as_resilience() =>
         new RuleTest
         {
             Analyzer = new Spof3001Analyzer(),
@@ -89,7 +95,7 @@ public sealed class CatalogueTests
     [Theory]
     [InlineData("Contoso.spof.catalogue.json", """{ "resilienceMethods": ["Shielded" }""")]
     [InlineData("Contoso.catalogue.json", """{ "resilienceMethods": ["Shielded"] }""")]
-    public Task A_broken_catalogue_and_a_file_of_another_name_change_nothing(string path, string text) =>
+    public Task A_malformed_catalog_and_a_file_with_another_name_have_no_effect(string path, string text) =>
         new RuleTest { Analyzer = new Spof3001Analyzer(), AdditionalFiles = [(path, text)] }.VerifyAsync(
             Client.Replace("AddHttpClient<Pay>", "[|AddHttpClient<Pay>|]", StringComparison.Ordinal)
         );

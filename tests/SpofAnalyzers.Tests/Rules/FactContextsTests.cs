@@ -11,7 +11,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed partial class FactContextsTests
 {
-    private static FactContext? Of(
+    private static FactContext? CreateContext(
         string[] options,
         OutputKind kind = OutputKind.ConsoleApplication,
         string assembly = "Contoso.Shop",
@@ -24,10 +24,10 @@ public sealed partial class FactContextsTests
             references ?? [.. ReferenceBag.All],
             new CSharpCompilationOptions(kind)
         );
-        return FactContexts.ContextOfCompilation(compilation, new AnalyzerOptions([], new Provider(options)));
+        return FactContexts.GetOrCreate(compilation, new AnalyzerOptions([], new TestOptionsProvider(options)));
     }
 
-    private static PortableExecutableReference Fake(string assembly) =>
+    private static PortableExecutableReference CreateStubReference(string assembly) =>
         (PortableExecutableReference)MetadataReference.CreateFromImage(Emit(assembly));
 
     private static byte[] Emit(string assembly)
@@ -41,76 +41,84 @@ public sealed partial class FactContextsTests
     }
 
     [Fact]
-    public void A_hosted_executable_is_a_server() => Assert.Equal(ApplicationKind.Server, Of([])!.Options.ApplicationKind);
+    public void A_hosted_executable_is_a_server() =>
+        Assert.Equal(ApplicationKind.Server, CreateContext([])!.Options.ApplicationKind);
 
     [Fact]
     public void An_executable_without_host_is_a_tool() =>
-        Assert.Equal(ApplicationKind.Tool, Of([], references: [.. ReferenceBag.FrameworkOnly])!.Options.ApplicationKind);
+        Assert.Equal(
+            ApplicationKind.Tool,
+            CreateContext([], references: [.. ReferenceBag.FrameworkOnly])!.Options.ApplicationKind
+        );
 
     [Fact]
-    public void A_library_is_a_layer_of_a_server_when_it_uses_the_container_or_a_store()
+    public void A_library_is_a_server_layer_if_it_uses_dependency_injection_or_a_store()
     {
         Assert.Equal(ApplicationKind.Server, KindOf([], [.. ReferenceBag.All]));
-        Assert.Equal(ApplicationKind.Server, KindOf([], [.. ReferenceBag.FrameworkOnly, Fake("Npgsql")]));
+        Assert.Equal(ApplicationKind.Server, KindOf([], [.. ReferenceBag.FrameworkOnly, CreateStubReference("Npgsql")]));
         Assert.Equal(ApplicationKind.Library, KindOf([], [.. ReferenceBag.FrameworkOnly]));
         Assert.Equal(ApplicationKind.Library, KindOf(["spof.application_kind = library"], [.. ReferenceBag.All]));
 
         static ApplicationKind KindOf(string[] options, MetadataReference[] references) =>
-            Of(options, OutputKind.DynamicallyLinkedLibrary, references: references)!.Options.ApplicationKind;
+            CreateContext(options, OutputKind.DynamicallyLinkedLibrary, references: references)!.Options.ApplicationKind;
     }
 
     [Theory]
     [InlineData("build_property.OutputType = WinExe")]
     [InlineData("build_property.UseMaui = true")]
     [InlineData("spof.application_kind = client")]
-    public void A_client_app_is_known_by_its_build_properties(string option) =>
-        Assert.Equal(ApplicationKind.Client, Of([option])!.Options.ApplicationKind);
+    public void A_client_app_is_recognized_by_its_build_properties(string option) =>
+        Assert.Equal(ApplicationKind.Client, CreateContext([option])!.Options.ApplicationKind);
 
     [Fact]
-    public void A_client_app_is_known_by_its_framework() =>
+    public void A_client_app_is_recognized_by_its_framework() =>
         Assert.Equal(
             ApplicationKind.Client,
-            Of(
+            CreateContext(
                 [],
-                references: [.. ReferenceBag.All, Fake("Microsoft.AspNetCore.Components.WebAssembly")]
+                references: [.. ReferenceBag.All, CreateStubReference("Microsoft.AspNetCore.Components.WebAssembly")]
             )!.Options.ApplicationKind
         );
 
     [Fact]
-    public void A_test_project_has_no_context() => Assert.Null(Of(["build_property.IsTestProject = true"]));
+    public void A_test_project_has_no_context() => Assert.Null(CreateContext(["build_property.IsTestProject = true"]));
 
     [Theory]
     [InlineData("xunit.v3.core")]
     [InlineData("nunit.framework")]
     [InlineData("BenchmarkDotNet")]
-    public void Test_frameworks_are_known_by_reference(string assembly) =>
-        Assert.Null(Of([], references: [.. ReferenceBag.All, Fake(assembly)]));
+    public void Test_frameworks_are_recognized_by_reference(string assembly) =>
+        Assert.Null(CreateContext([], references: [.. ReferenceBag.All, CreateStubReference(assembly)]));
 
     [Theory]
     [InlineData("Contoso.Shop.Tests")]
     [InlineData("Contoso.Benchmarks")]
-    public void Their_names_are_known(string assembly) => Assert.Null(Of([], assembly: assembly));
+    public void Test_and_benchmark_projects_are_recognized_by_name(string assembly) =>
+        Assert.Null(CreateContext([], assembly: assembly));
 
     [Fact]
     public void Own_domains_are_inferred_from_the_root_namespace_and_the_repository()
     {
-        Assert.Equal(["contoso"], Of([])!.Options.Hosts.OwnDomains);
+        Assert.Equal(["contoso"], CreateContext([])!.Options.Hosts.OwnDomains);
         Assert.Equal(
             ["fabrikam.com", "contoso"],
-            Of(["build_property.RepositoryUrl = https://git.fabrikam.com/x"])!.Options.Hosts.OwnDomains
+            CreateContext(["build_property.RepositoryUrl = https://git.fabrikam.com/x"])!.Options.Hosts.OwnDomains
         );
         Assert.Equal(
             ["fabrikam.co.uk", "contoso"],
-            Of(["build_property.PackageProjectUrl = https://www.fabrikam.co.uk/x"])!.Options.Hosts.OwnDomains
+            CreateContext(["build_property.PackageProjectUrl = https://www.fabrikam.co.uk/x"])!.Options.Hosts.OwnDomains
         );
-        Assert.Equal(["contoso"], Of(["build_property.RepositoryUrl = https://github.com/x/y"])!.Options.Hosts.OwnDomains);
-        Assert.Empty(Of([], assembly: "Microsoft.Shop")!.Options.Hosts.OwnDomains);
+        Assert.Equal(
+            ["contoso"],
+            CreateContext(["build_property.RepositoryUrl = https://github.com/x/y"])!.Options.Hosts.OwnDomains
+        );
+        Assert.Empty(CreateContext([], assembly: "Microsoft.Shop")!.Options.Hosts.OwnDomains);
     }
 
     [Fact]
-    public void Lists_pairs_and_choices_are_read()
+    public void List_pair_and_enumeration_options_are_read()
     {
-        var options = Of([
+        var options = CreateContext([
             "spof.internal_domains = corp.contoso.com; fabrikam.net",
             "spof.third_party_hosts = pay.bank.eu=payments, sms.eu",
             "spof.ignored_environments = Demo",
@@ -121,40 +129,44 @@ public sealed partial class FactContextsTests
         Assert.Equal(["corp.contoso.com", "fabrikam.net"], options.Hosts.OwnDomains);
         Assert.Equal([new("pay.bank.eu", "payments"), new("sms.eu", "third party")], options.Hosts.ThirdPartyHosts);
         Assert.Equal(["Demo"], options.IgnoredEnvironments);
-        Assert.Equal(StateTier.A, options.StateMinTier);
+        Assert.Equal(StateTier.A, options.MinReportedStateTier);
         Assert.Equal(ApplicationKind.Library, options.ApplicationKind);
         Assert.Contains("x.eu", options.AllowedHosts);
         Assert.Contains("169.254.169.254", options.AllowedHosts);
     }
 
     [Fact]
-    public void Bad_values_fall_back()
+    public void Invalid_option_values_fall_back_to_defaults()
     {
-        var options = Of(["SPOF4001.min_tier = 7", "spof.application_kind = spaceship", "spof.ignored_environments ="])!.Options;
-        Assert.Equal((StateTier.B, ApplicationKind.Server), (options.StateMinTier, options.ApplicationKind));
+        var options = CreateContext([
+            "SPOF4001.min_tier = 7",
+            "spof.application_kind = spaceship",
+            "spof.ignored_environments =",
+        ])!.Options;
+        Assert.Equal((StateTier.B, ApplicationKind.Server), (options.MinReportedStateTier, options.ApplicationKind));
         Assert.Contains("Development", options.IgnoredEnvironments);
     }
 
     [Fact]
-    public void The_rule_pages_name_the_options_that_are_read_and_no_other()
+    public void The_rule_pages_document_exactly_the_options_that_are_read()
     {
         var read = typeof(OptionKeys).GetFields().Select(f => (string)f.GetRawConstantValue()!).Order(StringComparer.Ordinal);
         var named = Directory
-            .GetFiles(Checkout.Folder("docs", "rules"), "*.md")
-            .SelectMany(p => OptionKey().Matches(File.ReadAllText(p)))
+            .GetFiles(Checkout.GetFolder("docs", "rules"), "*.md")
+            .SelectMany(p => GetOptionKeyRegex().Matches(File.ReadAllText(p)))
             .Select(m => m.Groups["key"].Value)
             .Distinct()
             .Order(StringComparer.Ordinal);
         Assert.Equal(read, named);
     }
 
-    /// <summary>In the first column of a table or at the start of a line of configuration.</summary>
+    /// <summary>Matches an option key in the first column of a table or at the start of a configuration line.</summary>
     [GeneratedRegex(@"^(\| `)?(?<key>(spof|SPOF\d{4})\.[a-z_]+)(`| =)", RegexOptions.Multiline)]
-    private static partial Regex OptionKey();
+    private static partial Regex GetOptionKeyRegex();
 
-    private sealed class Provider(string[] lines) : AnalyzerConfigOptionsProvider
+    private sealed class TestOptionsProvider(string[] lines) : AnalyzerConfigOptionsProvider
     {
-        private readonly Values _values = new(
+        private readonly DictionaryOptions _values = new(
             lines.Select(l => l.Split('=', 2)).ToDictionary(p => p[0].Trim(), p => p[1].Trim(), StringComparer.OrdinalIgnoreCase)
         );
 
@@ -164,7 +176,7 @@ public sealed partial class FactContextsTests
 
         public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => _values;
 
-        private sealed class Values(Dictionary<string, string> values) : AnalyzerConfigOptions
+        private sealed class DictionaryOptions(Dictionary<string, string> values) : AnalyzerConfigOptions
         {
             public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value) =>
                 values.TryGetValue(key, out value);

@@ -8,15 +8,17 @@ using SpofAnalyzers.Rules;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>Fixing all places when the first of the list has no fix, as <c>dotnet format</c> asks for it: without a key.</summary>
+/// <summary>
+/// Tests Fix All when the first diagnostic has no fix and there is no equivalence key, as with <c>dotnet format</c>.
+/// </summary>
 public sealed class FixAllPlacesTests
 {
     [Theory]
     [InlineData("class Broken; class Old; class Old2;", null, "class Broken; class New; class New2;")]
-    [InlineData("class Alone; class Old;", FixAllPlaces.OnePlace, "class Alone; class New;")]
-    [InlineData("class Alone; class Old;", FixAllPlaces.AllPlaces, "class Alone; class New;")]
+    [InlineData("class Alone; class Old;", SpofFixAllProvider.SingleUseEquivalenceKey, "class Alone; class New;")]
+    [InlineData("class Alone; class Old;", SpofFixAllProvider.RepeatableEquivalenceKey, "class Alone; class New;")]
     [InlineData("class Broken; class Alone;", null, null)]
-    public async Task What_can_be_repeated_is_repeated(string before, string? key, string? after)
+    public async Task Fix_All_applies_only_fixes_that_support_it(string before, string? key, string? after)
     {
         var document = new AdhocWorkspace().AddProject("Shop", LanguageNames.CSharp).AddDocument("A.cs", before);
         foreach (var scope in new[] { FixAllScope.Document, FixAllScope.Project, FixAllScope.Solution })
@@ -28,25 +30,32 @@ public sealed class FixAllPlacesTests
                 scope,
                 key!,
                 fix.FixableDiagnosticIds,
-                new EachClass(),
+                new ClassDiagnosticProvider(),
                 TestContext.Current.CancellationToken
             );
             var action = await fix.GetFixAllProvider()!.GetFixAsync(context);
-            Assert.Equal(after, action is null ? null : await TextAsync(action, document));
+            Assert.Equal(after, action is null ? null : await GetFixedTextAsync(action, document));
         }
     }
 
-    private static async Task<string> TextAsync(CodeAction action, Document document)
+    private static async Task<string> GetFixedTextAsync(CodeAction action, Document document)
     {
         var operations = await action.GetOperationsAsync(TestContext.Current.CancellationToken);
         var changed = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution.GetDocument(document.Id)!;
         return (await changed.GetTextAsync(TestContext.Current.CancellationToken)).ToString();
     }
 
-    /// <summary>Renames what is old; what stands alone is fixed by its owner only, and what is broken not at all.</summary>
+    /// <summary>
+    /// Renames <c>Old</c>. The fix for <c>Alone</c> can only be applied individually, and <c>Broken</c> has no fix.
+    /// </summary>
     private sealed class RenameFix() : SpofCodeFix("SPOF3006")
     {
-        protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+        protected override Task RegisterFixesForDiagnosticAsync(
+            CodeFixContext context,
+            Diagnostic diagnostic,
+            SyntaxNode root,
+            SyntaxNode node
+        )
         {
             var type = (ClassDeclarationSyntax)node;
             var name = type.Identifier.Text;
@@ -55,12 +64,12 @@ public sealed class FixAllPlacesTests
                 var renamed = SyntaxFactory
                     .Identifier(name.Replace("Old", "New", StringComparison.Ordinal))
                     .WithTriviaFrom(type.Identifier);
-                Offer(
+                RegisterFix(
                     context,
                     diagnostic,
                     "Rename",
                     () => root.ReplaceNode(type, type.WithIdentifier(renamed)),
-                    repeatable: name != "Alone"
+                    supportsFixAll: name != "Alone"
                 );
             }
 
@@ -68,7 +77,7 @@ public sealed class FixAllPlacesTests
         }
     }
 
-    private sealed class EachClass : FixAllContext.DiagnosticProvider
+    private sealed class ClassDiagnosticProvider : FixAllContext.DiagnosticProvider
     {
         private static readonly DiagnosticDescriptor Rule = new DefaultRulesAnalyzer().SupportedDiagnostics.Single(r =>
             r.Id == "SPOF3006"

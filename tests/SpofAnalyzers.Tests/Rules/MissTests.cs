@@ -8,10 +8,14 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>Code that no rule is about costs name comparisons only: no file is bound a second time for it.</summary>
+/// <summary>
+/// Verifies that code that no rule applies to costs only name comparisons, and that no file is bound a second time.
+/// </summary>
 public sealed class MissTests
 {
-    /// <summary>Everyday code of a server, with names that rules listen to (Add, Set, Host, Delay, Map, Run), none of which means what they look for.</summary>
+    /// <summary>
+    /// Ordinary server code with unrelated uses of names that the rules look for (Add, Set, Host, Delay, Map, Run).
+    /// </summary>
     private const string Everyday = """
         Console.WriteLine(new Prices(LoggerFactory.Create(_ => { }).CreateLogger<Prices>()).Of(args.Length));
 
@@ -51,13 +55,13 @@ public sealed class MissTests
         """;
 
     [Fact]
-    public async Task Everyday_code_binds_no_file_a_second_time() => Assert.Equal(0, await BoundFilesAsync(Everyday));
+    public async Task Everyday_code_binds_no_file_a_second_time() => Assert.Equal(0, await CountBoundFilesAsync(Everyday));
 
     [Fact]
-    public async Task The_counter_sees_what_is_bound() =>
+    public async Task The_counter_detects_bound_files() =>
         Assert.Equal(
             1,
-            await BoundFilesAsync(
+            await CountBoundFilesAsync(
                 Everyday
                     + """
                     public sealed class Quotes
@@ -72,7 +76,7 @@ public sealed class MissTests
             )
         );
 
-    private static async Task<int> BoundFilesAsync(string source)
+    private static async Task<int> CountBoundFilesAsync(string source)
     {
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None);
         var compilation = CSharpCompilation.Create(
@@ -88,7 +92,7 @@ public sealed class MissTests
         var probe = new ContextProbe();
         await new CompilationWithAnalyzers(
             compilation,
-            [.. AllAnalyzers(), probe],
+            [.. CreateAllAnalyzers(), probe],
             new CompilationWithAnalyzersOptions(
                 new AnalyzerOptions([]),
                 null,
@@ -96,16 +100,18 @@ public sealed class MissTests
                 logAnalyzerExecutionTime: false
             )
         ).GetAnalyzerDiagnosticsAsync();
-        return Assert.IsType<FactContext>(probe.Context).BoundFiles;
+        return Assert.IsType<FactContext>(probe.Context).SemanticModelCount;
     }
 
-    private static IEnumerable<DiagnosticAnalyzer> AllAnalyzers() =>
+    private static IEnumerable<DiagnosticAnalyzer> CreateAllAnalyzers() =>
         typeof(SpofAnalyzer)
             .Assembly.GetTypes()
             .Where(t => !t.IsAbstract && typeof(DiagnosticAnalyzer).IsAssignableFrom(t))
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!);
 
-    /// <summary>Sees what the rules see: the compiler hands analyzers a compilation of its own making.</summary>
+    /// <summary>
+    /// Captures the context that the rules use, because the compiler passes analyzers its own copy of the compilation.
+    /// </summary>
 #pragma warning disable RS1012, RS1036, RS1038, RS1041, RS2008 // No compiler loads it.
     [DiagnosticAnalyzer(LanguageNames.CSharp)]
     private sealed class ContextProbe : DiagnosticAnalyzer
@@ -119,9 +125,7 @@ public sealed class MissTests
         {
             context.EnableConcurrentExecution();
             context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
-            context.RegisterCompilationStartAction(start =>
-                Context = FactContexts.ContextOfCompilation(start.Compilation, start.Options)
-            );
+            context.RegisterCompilationStartAction(start => Context = FactContexts.GetOrCreate(start.Compilation, start.Options));
         }
     }
 }

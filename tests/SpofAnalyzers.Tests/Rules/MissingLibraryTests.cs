@@ -5,8 +5,8 @@ using SpofAnalyzers.Tests.Harness;
 namespace SpofAnalyzers.Tests.Rules;
 
 /// <summary>
-/// Rules that report what nothing in the program does. The tool reads programs whose packages were not restored: a set-up method of a
-/// library that is not at hand may do it.
+/// Tests rules that report missing setup. The tool reads programs whose packages were not restored, so an unresolved library
+/// method might perform that setup.
 /// </summary>
 public sealed class MissingLibraryTests
 {
@@ -35,7 +35,7 @@ public sealed class MissingLibraryTests
     [InlineData("builder.Services.AddShopPlatform();")]
     [InlineData("builder.Host.UseShopPlatform();")]
     [InlineData("builder.AddShopPlatform(platform => platform.Name = \"orders\");")]
-    public Task A_set_up_that_is_not_at_hand_may_register_a_cache_keys_or_a_backplane(string setup) =>
+    public Task An_unresolved_setup_method_may_register_a_cache_keys_or_a_backplane(string setup) =>
         Task.WhenAll(
             VerifyAsync(
                 "SPOF4003",
@@ -52,7 +52,7 @@ public sealed class MissingLibraryTests
     [InlineData("if (builder.Environment.IsDevelopment()) { builder.AddShopPlatform(); }")]
     [InlineData("var settings = new Dictionary<string, string>(); settings.AddShopPlatform();")]
     [InlineData("builder.Services.AddControllers(1, 2, 3);")]
-    public Task What_a_well_known_library_or_nothing_of_the_host_is_called_hides_nothing(string setup) =>
+    public Task A_call_to_a_well_known_library_or_unrelated_to_the_host_does_not_suppress_the_diagnostic(string setup) =>
         Task.WhenAll(
             VerifyAsync(
                 "SPOF4003",
@@ -68,14 +68,14 @@ public sealed class MissingLibraryTests
     [InlineData("app.UseShopPlatform(); app.Run();")]
     [InlineData("app.MapGroup(\"/shop\").MapShopEndpoints(); app.Run();")]
     [InlineData("((IEndpointRouteBuilder)app).MapShopEndpoints(); app.Run();")]
-    public Task An_application_that_is_handed_to_what_is_not_at_hand_may_answer_probes(string statements) =>
+    public Task An_unresolved_method_that_receives_the_application_may_map_health_endpoints(string statements) =>
         VerifyAsync("SPOF5001", "builder.Services.AddControllers();", "app.MapControllers(); " + statements);
 
     [Theory]
     [InlineData("app.UseSwagger(); app.UseSwaggerUI(); app.[|Run|]();")]
     [InlineData("app.MapScalarApiReference(); app.[|Run|]();")]
     [InlineData("if (app.Environment.IsDevelopment()) { app.UseShopPlatform(); } app.[|Run|]();")]
-    public Task A_well_known_library_answers_none(string statements) =>
+    public Task A_well_known_library_is_not_assumed_to_map_health_endpoints(string statements) =>
         VerifyAsync("SPOF5001", "builder.Services.AddControllers();", "app.MapControllers(); " + statements);
 
     private const string Payments = """
@@ -90,14 +90,14 @@ public sealed class MissingLibraryTests
     [InlineData("builder.AddServiceDefaults();")]
     [InlineData("builder.AddShopServiceDefaults();")]
     [InlineData("builder.Services.AddShopResilience();")]
-    public Task Defaults_that_are_not_at_hand_may_make_every_client_resilient(string setup) =>
+    public Task Unresolved_defaults_may_make_every_client_resilient(string setup) =>
         VerifyAsync(new Spof3001Analyzer(), "SPOF3001", setup + Payments, Charge);
 
     [Theory]
     [InlineData("builder.Services.AddSwaggerGen();")]
     [InlineData("builder.Services.AddShopPrices();")]
     [InlineData("if (builder.Environment.IsDevelopment()) { builder.AddServiceDefaults(); }")]
-    public Task A_set_up_that_does_not_speak_of_it_makes_none_resilient(string setup) =>
+    public Task A_setup_method_unrelated_to_resilience_makes_no_client_resilient(string setup) =>
         VerifyAsync(
             new Spof3001Analyzer(),
             "SPOF3001",

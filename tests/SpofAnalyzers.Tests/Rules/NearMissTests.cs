@@ -32,7 +32,7 @@ public sealed class NearMissTests
     [Theory]
     [InlineData("0", true)]
     [InlineData("30", false)]
-    public Task A_command_timeout_of_zero_is_no_limit(string seconds, bool isReported) =>
+    public Task A_command_timeout_of_zero_is_infinite(string seconds, bool isReported) =>
         VerifyAsync(
             "SPOF3007",
             isReported,

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof1001CodeFixTests
 {
-    private static string Program(string address, string parameters = "IConfiguration configuration") =>
+    private static string CreateProgram(string address, string parameters = "IConfiguration configuration") =>
         $$"""
             #nullable enable
             public class Orders
@@ -15,7 +15,7 @@ public sealed class Spof1001CodeFixTests
             }
             """;
 
-    private static Task MoveAsync(string before, string after, string settings, string settingsAfter) =>
+    private static Task VerifyMoveToSettingsAsync(string before, string after, string settings, string settingsAfter) =>
         new FixTest<Spof1001Analyzer, Spof1001CodeFix>("SPOF1001")
         {
             Files = [("appsettings.json", settings, settingsAfter)],
@@ -24,7 +24,7 @@ public sealed class Spof1001CodeFixTests
             CodeFixTestBehaviors = CodeFixTestBehaviors.SkipLocalDiagnosticCheck,
         }.VerifyAsync(before, after);
 
-    private static Task DefaultAsync(string before, string after) =>
+    private static Task VerifyKeptAsDefaultAsync(string before, string after) =>
         new FixTest<Spof1001Analyzer, Spof1001CodeFix>("SPOF1001").VerifyAsync(before, after);
 
     [Theory]
@@ -47,9 +47,9 @@ public sealed class Spof1001CodeFixTests
         "{ \"Endpoints\": { \"Orders\": \"https://orders.shop.com/v1\" } }"
     )]
     public Task The_address_moves_to_the_settings(string settings, string after) =>
-        MoveAsync(
-            Program("[|\"https://orders.shop.com/v1\"|]"),
-            Program("configuration[\"Endpoints:Orders\"]!"),
+        VerifyMoveToSettingsAsync(
+            CreateProgram("[|\"https://orders.shop.com/v1\"|]"),
+            CreateProgram("configuration[\"Endpoints:Orders\"]!"),
             settings,
             after
         );
@@ -58,12 +58,17 @@ public sealed class Spof1001CodeFixTests
     [InlineData("https://orders.shop.com/v1?code=abc")]
     [InlineData("https://orders.shop.com/hooks/k3abcdefgh11")]
     public Task An_address_that_may_hold_a_key_stays_in_the_code(string address) =>
-        MoveAsync(Program($"[|\"{address}\"|]"), Program($"configuration[\"Endpoints:Orders\"] ?? \"{address}\""), "{}", "{}");
+        VerifyMoveToSettingsAsync(
+            CreateProgram($"[|\"{address}\"|]"),
+            CreateProgram($"configuration[\"Endpoints:Orders\"] ?? \"{address}\""),
+            "{}",
+            "{}"
+        );
 
     [Theory]
     [InlineData("{ \"Endpoints:Orders\": \"x\" }", "{}")]
     [InlineData("{ \"A\": 1 }", "{ \"Endpoints\": { \"Orders\": \"x\" } }")]
-    public Task A_key_of_another_file_or_spelling_is_not_reused(string settings, string production) =>
+    public Task A_key_from_another_file_or_with_another_spelling_is_not_reused(string settings, string production) =>
         new FixTest<Spof1001Analyzer, Spof1001CodeFix>("SPOF1001")
         {
             Files =
@@ -75,7 +80,7 @@ public sealed class Spof1001CodeFixTests
                 ),
                 ("appsettings.Production.json", production, production),
             ],
-        }.VerifyAsync(Program("[|\"https://orders.shop.com\"|]"), Program("configuration[\"Endpoints:Orders2\"]!"));
+        }.VerifyAsync(CreateProgram("[|\"https://orders.shop.com\"|]"), CreateProgram("configuration[\"Endpoints:Orders2\"]!"));
 
     [Theory]
     [InlineData("IConfiguration c; Orders(IConfiguration root) { c = root.GetSection(\"Mail\"); }", "")]
@@ -85,21 +90,21 @@ public sealed class Spof1001CodeFixTests
     {
         var program =
             $"class Orders {{ {members} Task Get(HttpClient http{parameter}) => http.GetAsync([|\"https://orders.shop.com\"|]); }}";
-        return DefaultAsync(program, program);
+        return VerifyKeptAsDefaultAsync(program, program);
     }
 
     [Fact]
-    public Task A_name_that_is_taken_gets_a_number() =>
-        MoveAsync(
-            Program("[|\"https://orders.shop.com/v1\"|]"),
-            Program("configuration[\"Endpoints:Orders2\"]!"),
+    public Task A_key_name_that_is_in_use_gets_a_numeric_suffix() =>
+        VerifyMoveToSettingsAsync(
+            CreateProgram("[|\"https://orders.shop.com/v1\"|]"),
+            CreateProgram("configuration[\"Endpoints:Orders2\"]!"),
             "{ \"Endpoints\": { \"Orders\": \"https://orders.shop.com/v2\" } }",
             "{ \"Endpoints\": { \"Orders\": \"https://orders.shop.com/v2\", \"Orders2\": \"https://orders.shop.com/v1\" } }"
         );
 
     [Fact]
-    public Task The_builder_of_a_program_has_the_configuration() =>
-        MoveAsync(
+    public Task The_fix_reads_configuration_from_the_application_builder() =>
+        VerifyMoveToSettingsAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHttpClient("orders", c => c.BaseAddress = new Uri([|"https://api.warehouse-partner.de"|]));
@@ -119,15 +124,15 @@ public sealed class Spof1001CodeFixTests
     [InlineData("IConfigurationRoot root", "root")]
     [InlineData("WebApplicationBuilder builder", "builder.Configuration")]
     [InlineData("HostBuilderContext context", "context.Configuration")]
-    public Task Without_the_file_the_address_stays_as_the_default(string parameters, string configuration) =>
-        DefaultAsync(
-            Program("[|\"https://orders.shop.com\"|]", parameters),
-            Program(configuration + "[\"Endpoints:Orders\"] ?? \"https://orders.shop.com\"", parameters)
+    public Task Without_a_settings_file_the_address_stays_as_the_default(string parameters, string configuration) =>
+        VerifyKeptAsDefaultAsync(
+            CreateProgram("[|\"https://orders.shop.com\"|]", parameters),
+            CreateProgram(configuration + "[\"Endpoints:Orders\"] ?? \"https://orders.shop.com\"", parameters)
         );
 
     [Fact]
-    public Task A_field_is_as_good_as_a_parameter() =>
-        DefaultAsync(
+    public Task The_fix_can_use_a_configuration_field_instead_of_a_parameter() =>
+        VerifyKeptAsDefaultAsync(
             """
             public class Orders
             {
@@ -147,10 +152,10 @@ public sealed class Spof1001CodeFixTests
         );
 
     [Fact]
-    public Task A_broken_file_is_left_alone() =>
-        MoveAsync(
-            Program("[|\"https://orders.shop.com\"|]"),
-            Program("configuration[\"Endpoints:Orders\"] ?? \"https://orders.shop.com\""),
+    public Task A_malformed_settings_file_is_not_changed() =>
+        VerifyMoveToSettingsAsync(
+            CreateProgram("[|\"https://orders.shop.com\"|]"),
+            CreateProgram("configuration[\"Endpoints:Orders\"] ?? \"https://orders.shop.com\""),
             "{ \"A\": ",
             "{ \"A\": "
         );
@@ -166,7 +171,7 @@ public sealed class Spof1001CodeFixTests
                     public object Open(IConfiguration configuration) => new Npgsql.NpgsqlConnection({{text}});
                 }
                 """;
-        return MoveAsync(
+        return VerifyMoveToSettingsAsync(
             Connection("[|" + Text + "|]"),
             Connection("configuration.GetConnectionString(\"Pg\") ?? " + Text),
             "{}",
@@ -174,7 +179,7 @@ public sealed class Spof1001CodeFixTests
         );
     }
 
-    private static string Three(string orders, string stock, string ordersAgain) =>
+    private static string CreateProgramWithThreeAddresses(string orders, string stock, string ordersAgain) =>
         $$"""
             public class Shop
             {
@@ -187,14 +192,14 @@ public sealed class Spof1001CodeFixTests
             """;
 
     [Fact]
-    public Task Many_places_share_one_file_without_taking_each_others_keys() =>
-        MoveAsync(
-            Three(
+    public Task Several_fixes_in_one_settings_file_use_distinct_keys() =>
+        VerifyMoveToSettingsAsync(
+            CreateProgramWithThreeAddresses(
                 "[|\"https://orders.shop.com/v1\"|]",
                 "[|\"https://orders.shop.com/stock\"|]",
                 "[|\"https://orders.shop.com/v1\"|]"
             ),
-            Three(
+            CreateProgramWithThreeAddresses(
                 "_configuration[\"Endpoints:Orders\"]",
                 "_configuration[\"Endpoints:Orders2\"]",
                 "_configuration[\"Endpoints:Orders\"]"
@@ -204,15 +209,15 @@ public sealed class Spof1001CodeFixTests
         );
 
     [Fact]
-    public Task Files_of_a_project_add_to_the_same_settings() =>
+    public Task Fixes_in_several_source_files_add_to_the_same_settings_file() =>
         new FixTest<Spof1001Analyzer, Spof1001CodeFix>("SPOF1001")
         {
             Sources =
             [
                 (
                     "Warehouse.cs",
-                    Program("[|\"https://orders.shop.com/stock\"|]").Replace("class Orders", "class Stock"),
-                    Program("configuration[\"Endpoints:Orders2\"]!").Replace("class Orders", "class Stock")
+                    CreateProgram("[|\"https://orders.shop.com/stock\"|]").Replace("class Orders", "class Stock"),
+                    CreateProgram("configuration[\"Endpoints:Orders2\"]!").Replace("class Orders", "class Stock")
                 ),
             ],
             Files =
@@ -224,16 +229,22 @@ public sealed class Spof1001CodeFixTests
                 ),
             ],
             CodeFixTestBehaviors = CodeFixTestBehaviors.SkipFixAllInDocumentCheck,
-        }.VerifyAsync(Program("[|\"https://orders.shop.com/v1\"|]"), Program("configuration[\"Endpoints:Orders\"]!"));
+        }.VerifyAsync(CreateProgram("[|\"https://orders.shop.com/v1\"|]"), CreateProgram("configuration[\"Endpoints:Orders\"]!"));
 
     [Theory]
     [InlineData("{ \"Endpoints\": { \"Orders\": \"https://elsewhere.shop.com\" } }", "Orders2")]
     [InlineData("{ }", "Orders")]
-    public async Task A_host_that_writes_source_only_keeps_the_address_as_the_default(string settings, string name)
+    public async Task A_host_that_can_only_edit_source_keeps_the_address_as_the_default(string settings, string name)
     {
-        var moves = new AddressMoves(Microsoft.CodeAnalysis.Text.SourceText.From(settings), canChange: false, reservedKeys: []);
+        var moves = new AddressMovePlanner(
+            Microsoft.CodeAnalysis.Text.SourceText.From(settings),
+            canChangeSettings: false,
+            reservedKeys: []
+        );
         var tree = Microsoft.CodeAnalysis.CSharp.CSharpSyntaxTree.ParseText(
-            RuleTest.Usings.Replace("global ", "", StringComparison.Ordinal) + "\n" + Program("\"https://orders.shop.com\""),
+            RuleTest.Usings.Replace("global ", "", StringComparison.Ordinal)
+                + "\n"
+                + CreateProgram("\"https://orders.shop.com\""),
             cancellationToken: TestContext.Current.CancellationToken
         );
         var compilation = Microsoft.CodeAnalysis.CSharp.CSharpCompilation.Create("Shop", [tree], ReferenceBag.All);
@@ -244,11 +255,11 @@ public sealed class Spof1001CodeFixTests
             literal.GetLocation(),
             properties: System.Collections.Immutable.ImmutableDictionary<string, string?>.Empty.Add("host", "orders.shop.com")
         );
-        var move = moves.Next(reported, literal, compilation.GetSemanticModel(tree))!;
-        var read = move.Reads[literal];
-        Assert.Equal(AddressMoves.Default, move.Title);
+        var move = moves.PlanMove(reported, literal, compilation.GetSemanticModel(tree))!;
+        var read = move.Replacements[literal];
+        Assert.Equal(AddressMovePlanner.KeepAsDefaultTitle, move.Title);
         Assert.Equal($"configuration[\"Endpoints:{name}\"] ?? \"https://orders.shop.com\"", read.ToString());
-        Assert.Equal(settings, moves.Settings!.ToString());
+        Assert.Equal(settings, moves.SettingsText!.ToString());
     }
 
     [Theory]
@@ -270,7 +281,7 @@ public sealed class Spof1001CodeFixTests
     [InlineData(
         "public class Orders { public Func<HttpClient, Task<string>> Get(IConfiguration c) => static http => http.GetStringAsync([|\"https://orders.shop.com\"|]); }"
     )]
-    public Task Nothing_is_offered_where_no_configuration_can_be_read(string program) =>
+    public Task No_fix_is_offered_where_configuration_is_unavailable(string program) =>
         new FixTest<Spof1001Analyzer, Spof1001CodeFix>("SPOF1001")
         {
             CodeFixTestBehaviors = CodeFixTestBehaviors.SkipLocalDiagnosticCheck,
@@ -278,7 +289,7 @@ public sealed class Spof1001CodeFixTests
 
     [Fact]
     public Task A_private_constant_is_replaced_by_reads_of_the_configuration() =>
-        MoveAsync(
+        VerifyMoveToSettingsAsync(
             """
             public class Orders
             {
@@ -298,7 +309,7 @@ public sealed class Spof1001CodeFixTests
 
     [Fact]
     public Task A_connection_string_without_a_password_moves_into_the_file() =>
-        MoveAsync(
+        VerifyMoveToSettingsAsync(
             "public class Orders { public object Open(IConfiguration c) => new Npgsql.NpgsqlConnection([|\"Host=pg;Username=shop\"|]); }",
             "public class Orders { public object Open(IConfiguration c) => new Npgsql.NpgsqlConnection(c.GetConnectionString(\"Pg\")); }",
             "{}",

@@ -7,8 +7,8 @@ public sealed class Spof1001Tests
 {
     private static RuleTest Rule { get; } = new() { Analyzer = new Spof1001Analyzer() };
 
-    /// <summary>A program whose class runs the statement.</summary>
-    private static string Program(string statement, string members = "") =>
+    /// <summary>Creates a program with a class that runs the statement.</summary>
+    private static string CreateProgram(string statement, string members = "") =>
         $$"""
             using System.Net;
             using System.Net.Sockets;
@@ -24,12 +24,13 @@ public sealed class Spof1001Tests
             }
             """;
 
-    private static Task Fires(string statement, string members = "") => Rule.VerifyAsync(Program(statement, members));
+    private static Task VerifyReportedAsync(string statement, string members = "") =>
+        Rule.VerifyAsync(CreateProgram(statement, members));
 
-    private static Task Silent(string statement, string members = "")
+    private static Task VerifyNotReportedAsync(string statement, string members = "")
     {
         Assert.DoesNotContain("[|", statement + members, StringComparison.Ordinal);
-        return Rule.VerifyAsync(Program(statement, members));
+        return Rule.VerifyAsync(CreateProgram(statement, members));
     }
 
     [Theory]
@@ -50,9 +51,9 @@ public sealed class Spof1001Tests
     [InlineData("await new TcpClient().ConnectAsync([|\"legacy.shop.com\"|], 9000);")]
     [InlineData("new Socket(SocketType.Stream, ProtocolType.Tcp).Connect([|\"legacy.shop.com\"|], 9000);")]
     [InlineData("var orders = Refit.RestService.For<IDisposable>([|\"https://orders.shop.com\"|]);")]
-    public Task Constants_that_reach_a_connecting_call(string statement) => Fires(statement);
+    public Task Constants_that_reach_a_connecting_call_are_reported(string statement) => VerifyReportedAsync(statement);
 
-    /// <summary>A default that whoever made the client may have replaced.</summary>
+    /// <summary>The address is a default that the creator of the client can override.</summary>
     [Theory]
     [InlineData("if (http.BaseAddress == null) http.BaseAddress = new Uri(\"https://orders.shop.com\");")]
     [InlineData("if (http.BaseAddress is null) { http.BaseAddress = new Uri(\"https://orders.shop.com\"); }")]
@@ -64,13 +65,13 @@ public sealed class Spof1001Tests
     [InlineData(
         "var o = new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder(); if (o.IsConfigured) return; Microsoft.EntityFrameworkCore.SqlServerDbContextOptionsExtensions.UseSqlServer(o, \"Server=sql.shop.com\");"
     )]
-    public Task An_address_that_is_set_only_where_none_is(string statement) => Silent(statement);
+    public Task An_address_that_is_set_only_if_missing_is_a_default(string statement) => VerifyNotReportedAsync(statement);
 
     [Theory]
     [InlineData("if (http.BaseAddress != null) http.BaseAddress = new Uri([|\"https://orders.shop.com\"|]);")]
     [InlineData("if (HttpClient.DefaultProxy == null) http.BaseAddress = new Uri([|\"https://orders.shop.com\"|]);")]
     [InlineData("if (http.BaseAddress == null) { return; } http.BaseAddress = new Uri([|\"https://orders.shop.com\"|]);")]
-    public Task Another_condition_makes_no_default(string statement) => Fires(statement);
+    public Task An_address_under_another_condition_is_not_a_default(string statement) => VerifyReportedAsync(statement);
 
     [Theory]
     [InlineData("new Microsoft.Data.SqlClient.SqlConnection([|\"Server=sql.shop.com;Database=orders\"|])")]
@@ -87,11 +88,11 @@ public sealed class Spof1001Tests
     [InlineData(
         "new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder().UseNpgsql([|\"Host=pg.shop.com;Database=orders\"|])"
     )]
-    public Task Constants_that_reach_a_store_or_broker(string expression) =>
-        Rule.VerifyAsync("using Microsoft.EntityFrameworkCore;\n" + Program($"var connection = {expression};"));
+    public Task Constants_that_reach_a_store_or_broker_are_reported(string expression) =>
+        Rule.VerifyAsync("using Microsoft.EntityFrameworkCore;\n" + CreateProgram($"var connection = {expression};"));
 
     [Fact]
-    public Task Registration_in_a_top_level_program() =>
+    public Task A_registration_in_a_top_level_program_is_reported() =>
         Rule.VerifyAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
@@ -111,7 +112,7 @@ public sealed class Spof1001Tests
         );
 
     [Fact]
-    public Task A_public_static_readonly_address_in_another_file() =>
+    public Task A_public_static_readonly_address_in_another_file_is_reported() =>
         Rule.VerifyAsync(
             """
             await Orders.Get(new HttpClient());
@@ -123,18 +124,23 @@ public sealed class Spof1001Tests
         );
 
     [Fact]
-    public Task A_static_readonly_address() =>
-        Fires("await http.GetAsync(Orders);", "private static readonly Uri Orders = new([|\"https://orders.shop.com\"|]);");
+    public Task A_static_readonly_address_is_reported() =>
+        VerifyReportedAsync(
+            "await http.GetAsync(Orders);",
+            "private static readonly Uri Orders = new([|\"https://orders.shop.com\"|]);"
+        );
 
     [Fact]
-    public async Task The_finding_stands_at_the_constant_and_points_to_the_sink()
+    public async Task The_diagnostic_is_at_the_constant_and_points_to_the_sink()
     {
         var found = Assert.Single(
-            await Rule.RunAsync(Program("await http.GetAsync(Orders);", "const string Orders = \"https://orders.shop.com/v1\";"))
+            await Rule.RunAsync(
+                CreateProgram("await http.GetAsync(Orders);", "const string Orders = \"https://orders.shop.com/v1\";")
+            )
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
-        Assert.Equal("\"https://orders.shop.com/v1\"", Text(found.Location));
-        Assert.Equal("http.GetAsync(Orders)", Text(Assert.Single(found.AdditionalLocations)));
+        Assert.Equal("\"https://orders.shop.com/v1\"", GetSourceText(found.Location));
+        Assert.Equal("http.GetAsync(Orders)", GetSourceText(Assert.Single(found.AdditionalLocations)));
         Assert.Equal(
             ("http", "orders.shop.com", null),
             (found.Properties["dependencyKind"], found.Properties["host"], found.Properties["category"])
@@ -143,11 +149,11 @@ public sealed class Spof1001Tests
     }
 
     [Fact]
-    public async Task No_part_of_a_connection_string_but_its_host_is_shown()
+    public async Task Only_the_host_of_a_connection_string_is_shown()
     {
         var found = Assert.Single(
             await Rule.RunAsync(
-                Program("var c = new Npgsql.NpgsqlConnection(\"Host=pg.shop.com;Username=app;Password=hunter2\");")
+                CreateProgram("var c = new Npgsql.NpgsqlConnection(\"Host=pg.shop.com;Username=app;Password=hunter2\");")
             )
         );
         Assert.DoesNotContain(
@@ -163,8 +169,11 @@ public sealed class Spof1001Tests
     [InlineData("https://shop-stock.azurewebsites.net/stock", DiagnosticSeverity.Warning)]
     [InlineData("https://orders.shop.com", DiagnosticSeverity.Warning)]
     [InlineData("https://shop.blob.core.windows.net", DiagnosticSeverity.Warning)]
-    public async Task Severity_follows_whether_configuration_would_help(string address, DiagnosticSeverity severity) =>
-        Assert.Equal(severity, Assert.Single(await Rule.RunAsync(Program($"await http.GetAsync(\"{address}\");"))).Severity);
+    public async Task Severity_depends_on_whether_configuration_would_help(string address, DiagnosticSeverity severity) =>
+        Assert.Equal(
+            severity,
+            Assert.Single(await Rule.RunAsync(CreateProgram($"await http.GetAsync(\"{address}\");"))).Severity
+        );
 
     [Theory]
     [InlineData(
@@ -175,7 +184,7 @@ public sealed class Spof1001Tests
         "builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.WithOrigins(\"https://www.elsewhere.de\")));",
         DiagnosticSeverity.Info
     )]
-    public async Task A_host_beside_the_front_end_is_the_owners(string cors, DiagnosticSeverity severity) =>
+    public async Task A_host_in_the_domain_of_the_front_end_is_first_party(string cors, DiagnosticSeverity severity) =>
         Assert.Equal(
             severity,
             Assert
@@ -195,7 +204,7 @@ public sealed class Spof1001Tests
     [Theory]
     [InlineData("Host=pg-01.prod.warehouse.de;Database=stock", DiagnosticSeverity.Warning)]
     [InlineData("Host=pg-01.prod.elsewhere.de;Database=stock", DiagnosticSeverity.Info)]
-    public async Task A_host_beside_the_databases_is_the_owners(string database, DiagnosticSeverity severity)
+    public async Task A_host_in_the_domain_of_the_databases_is_first_party(string database, DiagnosticSeverity severity)
     {
         var test = new RuleTest
         {
@@ -204,12 +213,12 @@ public sealed class Spof1001Tests
         };
         Assert.Equal(
             severity,
-            Assert.Single(await test.RunAsync(Program("await http.GetAsync(\"https://api.warehouse.de/stock\");"))).Severity
+            Assert.Single(await test.RunAsync(CreateProgram("await http.GetAsync(\"https://api.warehouse.de/stock\");"))).Severity
         );
     }
 
     [Fact]
-    public Task A_factory_for_the_tools_of_EF_Core_does_not_run_in_production() =>
+    public Task An_EF_Core_design_time_factory_does_not_run_in_production() =>
         Rule.VerifyAsync(
             """
             using Microsoft.EntityFrameworkCore;
@@ -239,7 +248,8 @@ public sealed class Spof1001Tests
     [InlineData("http://www.w3.org/2001/XMLSchema")]
     [InlineData("v1/orders")]
     [InlineData("orders.json")]
-    public Task Hosts_that_are_not_hard_coded_remotes(string address) => Silent($"await http.GetAsync(\"{address}\");");
+    public Task Hosts_that_are_not_hard_coded_remote_hosts_are_not_reported(string address) =>
+        VerifyNotReportedAsync($"await http.GetAsync(\"{address}\");");
 
     [Theory]
     [InlineData("var ns = System.Xml.Linq.XNamespace.Get(\"https://orders.shop.com/schema\");")]
@@ -256,7 +266,7 @@ public sealed class Spof1001Tests
     [InlineData("Console.WriteLine(\"<a href='https://www.shop.com'>\");")]
     [InlineData("var content = new StringContent(\"https://orders.shop.com\"); await http.PostAsync(\"orders\", content);")]
     [InlineData("var address = IPAddress.Parse(\"8.8.8.8\");")]
-    public Task Texts_that_reach_no_sink(string statement) => Silent(statement);
+    public Task Strings_that_reach_no_sink_are_not_reported(string statement) => VerifyNotReportedAsync(statement);
 
     [Theory]
     [InlineData("await http.GetAsync(configuration[\"Orders:Url\"]);")]
@@ -265,25 +275,25 @@ public sealed class Spof1001Tests
     [InlineData("await http.GetAsync($\"https://{tenant}.shop.com/orders\");")]
     [InlineData("await http.GetAsync(\"https://orders.shop\" + tenant);")]
     [InlineData("await http.GetAsync(tenant);")]
-    public Task Addresses_that_the_code_does_not_fix(string statement) => Silent(statement);
+    public Task Addresses_that_are_not_hard_coded_are_not_reported(string statement) => VerifyNotReportedAsync(statement);
 
     [Fact]
-    public Task Defaults_of_an_options_class() =>
-        Silent(
+    public Task Defaults_of_an_options_class_are_not_reported() =>
+        VerifyNotReportedAsync(
             "await http.GetAsync(new OrdersOptions().Url);",
             "public class OrdersOptions { public string Url { get; set; } = \"https://orders.shop.com\"; }"
         );
 
     [Fact]
-    public Task Default_of_a_parameter() =>
-        Silent(
+    public Task The_default_value_of_a_parameter_is_not_reported() =>
+        VerifyNotReportedAsync(
             "await Get(http);",
             "static Task Get(HttpClient http, string url = \"https://orders.shop.com\") => http.GetAsync(url);"
         );
 
     [Fact]
-    public Task A_list_of_alternatives_that_is_walked() =>
-        Silent(
+    public Task An_iterated_list_of_alternative_addresses_is_not_reported() =>
+        VerifyNotReportedAsync(
             """
             foreach (var url in new[] { "https://ip.shop.com", "https://ip.warehouse-partner.de" })
             {
@@ -293,18 +303,18 @@ public sealed class Spof1001Tests
         );
 
     [Fact]
-    public Task Several_hosts_in_one_connection_string() =>
-        Silent("var c = new Npgsql.NpgsqlConnection(\"Host=pg1.shop.com,pg2.shop.com;Database=orders\");");
+    public Task Several_hosts_in_one_connection_string_are_not_reported() =>
+        VerifyNotReportedAsync("var c = new Npgsql.NpgsqlConnection(\"Host=pg1.shop.com,pg2.shop.com;Database=orders\");");
 
     [Fact]
-    public Task An_address_handed_to_a_wrapper_of_this_code_is_followed_only_when_it_is_the_only_caller() =>
-        Silent(
+    public Task An_address_passed_to_a_wrapper_in_source_is_followed_only_from_a_single_caller() =>
+        VerifyNotReportedAsync(
             "Use(http, \"https://orders.shop.com\"); Use(http, tenant);",
             "static void Use(HttpClient http, string url) { http.BaseAddress = new Uri(url); }"
         );
 
     [Fact]
-    public Task Development_only() =>
+    public Task Development_only_code_is_not_reported() =>
         Rule.VerifyAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
@@ -316,36 +326,36 @@ public sealed class Spof1001Tests
         );
 
     [Fact]
-    public Task Hosts_allowed_by_the_options() =>
+    public Task Hosts_allowed_by_the_options_are_not_reported() =>
         new RuleTest { Analyzer = new Spof1001Analyzer(), Options = ["spof.allowed_hosts = shop.com"] }.VerifyAsync(
-            Program("await http.GetAsync(\"https://orders.shop.com\");")
+            CreateProgram("await http.GetAsync(\"https://orders.shop.com\");")
         );
 
     [Fact]
-    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+    public Task A_packable_library_is_not_analyzed() =>
         new RuleTest
         {
             Analyzer = new Spof1001Analyzer(),
             OutputKind = OutputKind.DynamicallyLinkedLibrary,
             Options = ["build_property.GeneratePackageOnBuild = true"],
-        }.VerifyAsync(Program("await http.GetAsync(\"https://orders.shop.com\");"));
+        }.VerifyAsync(CreateProgram("await http.GetAsync(\"https://orders.shop.com\");"));
 
     [Fact]
-    public Task Test_projects() =>
+    public Task Test_projects_are_not_analyzed() =>
         new RuleTest { Analyzer = new Spof1001Analyzer(), Options = ["build_property.IsTestProject = true"] }.VerifyAsync(
-            Program("await http.GetAsync(\"https://orders.shop.com\");")
+            CreateProgram("await http.GetAsync(\"https://orders.shop.com\");")
         );
 
     [Fact]
-    public Task Generated_files() =>
+    public Task Generated_files_are_not_analyzed() =>
         Rule.VerifyAsync(
             "// <auto-generated/>\n"
-                + Program("await http.GetAsync(\"https://orders.shop.com\");")
+                + CreateProgram("await http.GetAsync(\"https://orders.shop.com\");")
                     .Replace("Task Run", "System.Threading.Tasks.Task Run")
         );
 
     [Fact]
-    public Task Types_of_the_same_name_without_the_library() =>
+    public Task Types_with_the_same_name_outside_the_library_are_not_reported() =>
         new RuleTest { Analyzer = new Spof1001Analyzer(), References = ReferenceBag.FrameworkOnly }.VerifyAsync(
             """
             class Program { static void Main() { var c = new SqlConnection("Server=sql.shop.com"); } }
@@ -354,7 +364,7 @@ public sealed class Spof1001Tests
         );
 
     [Fact]
-    public Task Newest_syntax() =>
+    public Task The_latest_syntax_is_supported() =>
         Rule.VerifyAsync(
             """
             await Orders.Get(new HttpClient());
@@ -366,5 +376,5 @@ public sealed class Spof1001Tests
             """
         );
 
-    private static string Text(Location location) => location.SourceTree!.GetText().ToString(location.SourceSpan);
+    private static string GetSourceText(Location location) => location.SourceTree!.GetText().ToString(location.SourceSpan);
 }

@@ -8,7 +8,7 @@ public sealed class Spof1002Tests
 {
     private static RuleTest Rule { get; } = new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF1002" };
 
-    private static string Program(string statement, string members = "") =>
+    private static string CreateProgram(string statement, string members = "") =>
         $$"""
             using System.Net;
             using System.Net.Sockets;
@@ -44,12 +44,13 @@ public sealed class Spof1002Tests
     [InlineData("var c = new Microsoft.Data.SqlClient.SqlConnection([|\"Server=10.20.0.5,1433;Database=orders\"|]);")]
     [InlineData("StackExchange.Redis.ConnectionMultiplexer.Connect([|\"10.20.0.6:6379\"|]);")]
     [InlineData("var f = new RabbitMQ.Client.ConnectionFactory { HostName = [|\"10.20.0.8\"|] };")]
-    public Task An_address_that_reaches_a_connecting_call_is_reported(string statement) => Rule.VerifyAsync(Program(statement));
+    public Task An_address_that_reaches_a_connecting_call_is_reported(string statement) =>
+        Rule.VerifyAsync(CreateProgram(statement));
 
     [Fact]
     public Task A_constant_with_two_uses_is_reported_once_where_it_is_declared() =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 "await http.GetAsync(Erp); await http.DeleteAsync(Erp);",
                 "private const string Erp = [|\"http://10.20.0.7\"|];"
             )
@@ -83,32 +84,32 @@ public sealed class Spof1002Tests
     [InlineData("if (env.IsDevelopment()) { await http.GetAsync(\"http://10.20.0.7\"); }")]
     [InlineData("await http.GetAsync(\"https://orders.shop.com\");")]
     [InlineData("var version = new Version(\"10.20.0.7\");")]
-    public Task Others_are_not(string statement) => Rule.VerifyAsync(Program(statement));
+    public Task Other_addresses_are_not_reported(string statement) => Rule.VerifyAsync(CreateProgram(statement));
 
     [Fact]
     public Task The_default_of_an_option_is_not_reported() =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 "await http.GetAsync(new Erp().Url);",
                 "class Erp { public string Url { get; set; } = \"http://10.20.0.7\"; }"
             )
         );
 
     [Fact]
-    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+    public Task A_packable_library_is_not_analyzed() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF1002",
             OutputKind = OutputKind.DynamicallyLinkedLibrary,
             Options = ["build_property.GeneratePackageOnBuild = true"],
-        }.VerifyAsync(Program("await http.GetAsync(\"http://10.20.0.7\");"));
+        }.VerifyAsync(CreateProgram("await http.GetAsync(\"http://10.20.0.7\");"));
 
     [Fact]
-    public async Task It_says_who_depends_on_which_address_and_points_to_the_call()
+    public async Task The_diagnostic_names_the_dependent_and_the_address_and_points_to_the_call()
     {
         var found = Assert.Single(
-            await Rule.RunAsync(Program("var c = new Npgsql.NpgsqlConnection(\"Host=10.20.0.5;Password=hunter2\");"))
+            await Rule.RunAsync(CreateProgram("var c = new Npgsql.NpgsqlConnection(\"Host=10.20.0.5;Password=hunter2\");"))
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.StartsWith("Program uses the fixed IP address '10.20.0.5'", found.GetMessage(null), StringComparison.Ordinal);
@@ -132,10 +133,14 @@ public sealed class Spof1002Tests
     [InlineData("appsettings.json", "KnownProxies:Address", "52.17.3.4", false)]
     [InlineData("appsettings.json", "App:Version", "52.17.3.4", false)]
     [InlineData("appsettings.json", "Kestrel:Endpoints:Http:Url", "http://52.17.3.4:80", false)]
-    public Task A_public_address_in_the_configuration_of_a_deployment(string file, string key, string value, bool isReported) =>
-        new SettingsTest("SPOF1002").VerifyAsync((file, Json(key, value, isReported)));
+    public Task A_public_address_in_deployment_configuration_is_reported(
+        string file,
+        string key,
+        string value,
+        bool isReported
+    ) => new SettingsTest("SPOF1002").VerifyAsync((file, CreateSettingsJson(key, value, isReported)));
 
-    internal static string Json(string key, string value, bool isReported) =>
+    internal static string CreateSettingsJson(string key, string value, bool isReported) =>
         "{ \""
         + key.Replace(":", "\": { \"")
         + "\": "

@@ -19,8 +19,8 @@ public sealed class Spof1003Tests
     [InlineData("Smtp:Host", "10.20.0.25")]
     [InlineData("Elastic:Nodes:0", "http://es01.lan:9200")]
     [InlineData("Sap:Server", "redis07")]
-    public Task A_value_that_means_one_machine_is_reported(string key, string value) =>
-        Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.Json(key, value, true)));
+    public Task A_value_that_identifies_one_machine_is_reported(string key, string value) =>
+        Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.CreateSettingsJson(key, value, true)));
 
     [Theory]
     [InlineData("ConnectionStrings:Orders", "Host=orders-db;Database=orders")]
@@ -48,28 +48,28 @@ public sealed class Spof1003Tests
     [InlineData("App:Version", "10.20.0.5")]
     [InlineData("App:Name", "web01")]
     [InlineData("ReverseProxy:Clusters:orders:Destinations:a:Address", "http://web01")]
-    public Task Others_are_not(string key, string value) =>
-        Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.Json(key, value, false)));
+    public Task Other_values_are_not_reported(string key, string value) =>
+        Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.CreateSettingsJson(key, value, false)));
 
     [Fact]
-    public Task The_files_of_developers_and_tests_are_no_evidence() =>
+    public Task Development_and_test_settings_files_are_ignored() =>
         Rule.VerifyAsync(
-            ("appsettings.Development.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", false)),
-            ("appsettings.Test.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web02", false))
+            ("appsettings.Development.json", Spof1002Tests.CreateSettingsJson("Erp:BaseUrl", "http://web01", false)),
+            ("appsettings.Test.json", Spof1002Tests.CreateSettingsJson("Erp:BaseUrl", "http://web02", false))
         );
 
     [Fact]
-    public Task A_base_value_that_every_deployment_replaces_does_not_count() =>
+    public Task A_base_value_that_every_deployment_overrides_is_not_reported() =>
         Rule.VerifyAsync(
-            ("appsettings.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", false)),
-            ("appsettings.Production.json", Spof1002Tests.Json("Erp:BaseUrl", "http://erp", false))
+            ("appsettings.json", Spof1002Tests.CreateSettingsJson("Erp:BaseUrl", "http://web01", false)),
+            ("appsettings.Production.json", Spof1002Tests.CreateSettingsJson("Erp:BaseUrl", "http://erp", false))
         );
 
     [Fact]
-    public Task A_base_value_that_a_deployment_keeps_counts() =>
+    public Task A_base_value_that_a_deployment_keeps_is_reported() =>
         Rule.VerifyAsync(
-            ("appsettings.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", true)),
-            ("appsettings.Production.json", Spof1002Tests.Json("Mail:Host", "relay", false))
+            ("appsettings.json", Spof1002Tests.CreateSettingsJson("Erp:BaseUrl", "http://web01", true)),
+            ("appsettings.Production.json", Spof1002Tests.CreateSettingsJson("Mail:Host", "relay", false))
         );
 
     [Theory]
@@ -77,10 +77,10 @@ public sealed class Spof1003Tests
     [InlineData("""{ "Erp": { "Url1": "http://web01", "Url2": "http://web02" } }""")]
     [InlineData("""{ "Erp": { "Url": "http://web01", "FallbackUrl": "http://web02" } }""")]
     [InlineData("""{ "Erp": { "PrimaryUrl": "http://web01", "SecondaryUrl": "http://web02" } }""")]
-    public Task Several_places_are_an_alternative(string json) => Rule.VerifyAsync(("appsettings.json", json));
+    public Task Several_addresses_count_as_alternatives(string json) => Rule.VerifyAsync(("appsettings.json", json));
 
     [Fact]
-    public Task Comments_and_trailing_commas_do_not_hide_it() =>
+    public Task Comments_and_trailing_commas_do_not_hide_a_value() =>
         Rule.VerifyAsync(
             (
                 "appsettings.json",
@@ -105,23 +105,26 @@ public sealed class Spof1003Tests
             )
         );
 
-    /// <summary>SPOF2001 says it where the connection is made, with the remedy of the driver; what it leaves to the tool is still said here.</summary>
+    /// <summary>
+    /// SPOF2001 reports the connection where it is created, with a driver-specific fix. This rule still reports the cases that
+    /// SPOF2001 leaves to the tool.
+    /// </summary>
     [Theory]
     [InlineData("Orders", "Server=10.20.0.5;Database=orders", false)]
     [InlineData("Orders", "Server=sql-2.corp.local;Database=orders", false)]
     [InlineData("Orders", "Server=sql-2;Database=orders", true)]
     [InlineData("Archive", "Server=10.20.0.5;Database=archive", true)]
-    public Task A_connection_that_code_makes_is_reported_once(string name, string value, bool isReported) =>
+    public Task A_connection_created_in_code_is_reported_once(string name, string value, bool isReported) =>
         new SettingsTest("SPOF1003")
         {
             Program =
                 "builder.Services.AddScoped(_ => new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration.GetConnectionString(\"Orders\")));",
-        }.VerifyAsync(("appsettings.json", Spof1002Tests.Json("ConnectionStrings:" + name, value, isReported)));
+        }.VerifyAsync(("appsettings.json", Spof1002Tests.CreateSettingsJson("ConnectionStrings:" + name, value, isReported)));
 
     [Theory]
     [InlineData("not json")]
     [InlineData("")]
     [InlineData("{ \"Erp\": { \"Url\": ")]
     [InlineData("[1, 2, { \"Url\": \"http://web01\" }")]
-    public Task Broken_files_are_silent(string text) => Rule.VerifyAsync(("appsettings.json", text));
+    public Task Malformed_files_are_not_reported(string text) => Rule.VerifyAsync(("appsettings.json", text));
 }

@@ -75,7 +75,8 @@ public sealed class Spof1004Tests
         "var options = new CosmosClientOptions { ApplicationPreferredRegions = new List<string> { Regions.WestEurope, \"North Europe\" } };"
     )]
     [InlineData("var request = new Order { Region = \"eu-west-1\" };")]
-    public Task Others_are_not(string statement) => VerifyAsync(statement, "class Order { public string? Region { get; set; } }");
+    public Task Other_region_uses_are_not_reported(string statement) =>
+        VerifyAsync(statement, "class Order { public string? Region { get; set; } }");
 
     [Fact]
     public Task The_default_of_an_option_is_not_reported() =>
@@ -85,14 +86,14 @@ public sealed class Spof1004Tests
         );
 
     [Fact]
-    public Task Code_that_describes_infrastructure_is_not_judged() =>
+    public Task Infrastructure_code_is_not_analyzed() =>
         VerifyAsync(
             "var s3 = new AmazonS3Client(RegionEndpoint.EUWest1);",
             "",
             [("Amazon.CDK.Lib", "namespace Amazon.CDK { public class Stack { } }")]
         );
 
-    private static string Client(string region) =>
+    private static string CreateClientSource(string region) =>
         $$"""
             using Amazon;
             using Amazon.S3;
@@ -114,5 +115,8 @@ public sealed class Spof1004Tests
     )]
     [InlineData("[|RegionEndpoint.USGovCloudWest1|]", "[|RegionEndpoint.USGovCloudWest1|]")]
     public Task The_fix_reads_the_region_from_configuration(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof1004CodeFix>("SPOF1004").VerifyAsync(Client(before), Client(after));
+        new FixTest<DefaultRulesAnalyzer, Spof1004CodeFix>("SPOF1004").VerifyAsync(
+            CreateClientSource(before),
+            CreateClientSource(after)
+        );
 }

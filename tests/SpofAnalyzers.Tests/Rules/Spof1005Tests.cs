@@ -63,10 +63,10 @@ public sealed class Spof1005Tests
     [InlineData(
         "string[] seeds = { [|\"akka.tcp://shop@seed1.corp:4053\"|] }; var o = new ClusterOptions(); o.SeedNodes = seeds;"
     )]
-    public Task A_list_of_one_is_reported(string statement) => VerifyAsync(statement);
+    public Task A_list_with_one_endpoint_is_reported(string statement) => VerifyAsync(statement);
 
     [Fact]
-    public Task A_list_of_one_that_the_configuration_gives_is_reported_at_its_use() =>
+    public Task A_configured_list_with_one_endpoint_is_reported_at_its_use() =>
         VerifyAsync(
             "var o = new NatsOpts { Url = [|configuration[\"Nats:Url\"]|]! };",
             ("appsettings.json", """{ "Nats": { "Url": "nats://nats.corp:4222" } }""")
@@ -91,7 +91,7 @@ public sealed class Spof1005Tests
     [InlineData("var o = new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@localhost:4053\" } };")]
     [InlineData("if (env.IsDevelopment()) { var o = new NatsOpts { Url = \"nats://nats1.shop.com:4222\" }; }")]
     [InlineData("var o = new Link { Url = \"https://www.shop.com\" };")]
-    public Task Others_are_not(string statement) =>
+    public Task Other_lists_are_not_reported(string statement) =>
         VerifyAsync(statement + " } class Link { public string Url { get; set; } = \"\";");
 
     [Theory]
@@ -107,11 +107,11 @@ public sealed class Spof1005Tests
     [InlineData("""{ "Services": { "catalog": { "https": [ "https://shop.blob.core.windows.net" ] } } }""")]
     [InlineData("""{ "Services": { "Catalog": "https://catalog.corp" } }""")]
     [InlineData("""{ "Billing": { "catalog": { "https": [ "https://catalog.corp" ] } } }""")]
-    public Task Service_discovery_is_given_one_endpoint(string json) =>
+    public Task Service_discovery_settings_are_checked_for_a_single_endpoint(string json) =>
         new SettingsTest("SPOF1005").VerifyAsync(("appsettings.json", json));
 
     [Fact]
-    public Task An_overlay_that_adds_an_endpoint_makes_it_a_list() =>
+    public Task An_endpoint_added_by_an_overlay_counts_as_an_alternative() =>
         new SettingsTest("SPOF1005").VerifyAsync(
             ("appsettings.json", """{ "Services": { "catalog": { "https": [ "https://a.corp" ] } } }"""),
             ("appsettings.Production.json", """{ "Services": { "catalog": { "https": { "1": "https://b.corp" } } } }""")

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof1006Tests
 {
-    private static Task SettingsAsync(string cluster, string program = "") =>
+    private static Task VerifySettingsAsync(string cluster, string program = "") =>
         new SettingsTest("SPOF1006") { Program = program }.VerifyAsync(
             ("appsettings.json", "{ \"ReverseProxy\": { \"Clusters\": { \"orders\": " + cluster + " } } }")
         );
@@ -25,7 +25,8 @@ public sealed class Spof1006Tests
     [InlineData(
         """{ "LoadBalancingPolicy": "RoundRobin", "Destinations": { "a": { "Address": [|"http://web1"|] }, "b": { "Address": "http://web2" } } }"""
     )]
-    public Task A_cluster_of_one_and_one_that_checks_nothing_are_reported(string cluster) => SettingsAsync(cluster);
+    public Task A_cluster_with_one_destination_or_without_health_checks_is_reported(string cluster) =>
+        VerifySettingsAsync(cluster);
 
     [Theory]
     [InlineData(
@@ -45,15 +46,15 @@ public sealed class Spof1006Tests
     [InlineData("""{ "Destinations": { "a": { "Address": "https://localhost:7001" }, "b": { "Address": "https://b.corp" } } }""")]
     [InlineData("""{ "Destinations": { "a": { "Address": "{ORDERS_URL}" } } }""")]
     [InlineData("""{ "Destinations": { } }""")]
-    public Task Others_are_not(string cluster) => SettingsAsync(cluster);
+    public Task Other_clusters_in_settings_are_not_reported(string cluster) => VerifySettingsAsync(cluster);
 
     [Theory]
     [InlineData(
         "builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection(\"ReverseProxy\")).AddDnsDestinationResolver();"
     )]
     [InlineData("builder.Services.AddSingleton<Yarp.ReverseProxy.ServiceDiscovery.IDestinationResolver>(_ => null!);")]
-    public Task A_resolver_finds_the_machines_behind_the_name(string program) =>
-        SettingsAsync("""{ "Destinations": { "a": { "Address": "https://orders.corp" } } }""", program);
+    public Task A_destination_resolver_may_expand_one_name_to_several_machines(string program) =>
+        VerifySettingsAsync("""{ "Destinations": { "a": { "Address": "https://orders.corp" } } }""", program);
 
     [Fact]
     public Task An_overlay_adds_to_its_base() =>
@@ -89,7 +90,7 @@ public sealed class Spof1006Tests
             )
         );
 
-    private static string Code(string cluster) =>
+    private static string CreateProgram(string cluster) =>
         $$"""
             using Yarp.ReverseProxy.Configuration;
             class Program
@@ -99,8 +100,8 @@ public sealed class Spof1006Tests
             }
             """;
 
-    private static Task CodeAsync(string cluster) =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF1006" }.VerifyAsync(Code(cluster));
+    private static Task VerifyCodeAsync(string cluster) =>
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF1006" }.VerifyAsync(CreateProgram(cluster));
 
     private const string One =
         "new Dictionary<string, DestinationConfig> { [\"a\"] = new DestinationConfig { Address = \"https://a.corp\" } }";
@@ -114,7 +115,7 @@ public sealed class Spof1006Tests
     [InlineData(
         "[|new() { HealthCheck = new HealthCheckConfig { Passive = new() { Enabled = true } }, Destinations = " + One + " }|]"
     )]
-    public Task A_cluster_in_code_is_reported(string cluster) => CodeAsync(cluster);
+    public Task A_cluster_in_code_is_reported(string cluster) => VerifyCodeAsync(cluster);
 
     [Theory]
     [InlineData(
@@ -131,7 +132,7 @@ public sealed class Spof1006Tests
         "new ClusterConfig { Destinations = new Dictionary<string, DestinationConfig> { [\"a\"] = new DestinationConfig { Address = \"http://orders\" } } }"
     )]
     [InlineData("env.IsDevelopment() ? new ClusterConfig { Destinations = " + One + " } : new ClusterConfig()")]
-    public Task Other_clusters_in_code_are_not(string cluster) => CodeAsync(cluster);
+    public Task Other_clusters_in_code_are_not_reported(string cluster) => VerifyCodeAsync(cluster);
 
     [Theory]
     [InlineData(
@@ -148,9 +149,9 @@ public sealed class Spof1006Tests
     )]
     [InlineData("[|new ClusterConfig { Destinations = " + One + " }|]", "[|new ClusterConfig { Destinations = " + One + " }|]")]
     public Task The_fix_enables_passive_checks(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof1006CodeFix>("SPOF1006").VerifyAsync(Code(before), Code(after));
+        new FixTest<DefaultRulesAnalyzer, Spof1006CodeFix>("SPOF1006").VerifyAsync(CreateProgram(before), CreateProgram(after));
 
-    private static Task FixSettingsAsync(string before, string? after) =>
+    private static Task VerifySettingsFixAsync(string before, string? after) =>
         new SettingsFixTest("SPOF1006", new Spof1006SettingsCodeFix()).VerifyAsync(before, after);
 
     [Theory]
@@ -166,7 +167,8 @@ public sealed class Spof1006Tests
         "{\r\n\t\"ReverseProxy:Clusters\": {\r\n\t\t\"orders\": {\r\n\t\t\t\"LoadBalancingPolicy\": \"RoundRobin\",\r\n\t\t\t\"Destinations\": { \"a\": { \"Address\": \"http://web1\" }, \"b\": { \"Address\": \"http://web2\" } },\r\n\t\t}\r\n\t}\r\n}",
         "{\r\n\t\"ReverseProxy:Clusters\": {\r\n\t\t\"orders\": {\r\n\t\t\t\"LoadBalancingPolicy\": \"RoundRobin\",\r\n\t\t\t\"Destinations\": { \"a\": { \"Address\": \"http://web1\" }, \"b\": { \"Address\": \"http://web2\" } },\r\n\t\t\t\"HealthCheck\": {\r\n\t\t\t\t\"Passive\": {\r\n\t\t\t\t\t\"Enabled\": true\r\n\t\t\t\t}\r\n\t\t\t},\r\n\t\t}\r\n\t}\r\n}"
     )]
-    public Task The_fix_enables_passive_checks_in_the_settings(string before, string after) => FixSettingsAsync(before, after);
+    public Task The_fix_enables_passive_checks_in_the_settings(string before, string after) =>
+        VerifySettingsFixAsync(before, after);
 
     [Theory]
     [InlineData(
@@ -175,5 +177,6 @@ public sealed class Spof1006Tests
     [InlineData(
         """{ "ReverseProxy": { "Clusters": { "orders": { "HealthCheck": { "Active": { "Enabled": false } }, "Destinations": { "a": { "Address": "https://a.corp" }, "b": { "Address": "https://b.corp" } } } } } }"""
     )]
-    public Task No_fix_for_one_destination_and_for_checks_that_are_set(string before) => FixSettingsAsync(before, null);
+    public Task No_fix_is_offered_for_one_destination_or_for_configured_health_checks(string before) =>
+        VerifySettingsFixAsync(before, null);
 }

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof1007Tests
 {
-    private static RuleTest Rule(params (string, string)[] files) =>
+    private static RuleTest CreateRuleTest(params (string, string)[] files) =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -13,7 +13,7 @@ public sealed class Spof1007Tests
             AdditionalFiles = files,
         };
 
-    private static string Channel(string statement) =>
+    private static string CreateChannelProgram(string statement) =>
         $$"""
             using Grpc.Net.Client;
             using Grpc.Net.Client.Configuration;
@@ -27,7 +27,7 @@ public sealed class Spof1007Tests
             }
             """;
 
-    private static string Registration(string statement, string more = "") =>
+    private static string CreateRegistrationProgram(string statement, string more = "") =>
         $$"""
             using Grpc.Net.Client.Configuration;
             var builder = WebApplication.CreateBuilder(args);
@@ -55,12 +55,13 @@ public sealed class Spof1007Tests
     [InlineData(
         "var o = new GrpcChannelOptions(); o.MaxReceiveMessageSize = 1; var c = GrpcChannel.[|ForAddress|](\"https://orders.corp\", o);"
     )]
-    public Task A_channel_to_one_http_address_is_reported(string statement) => Rule().VerifyAsync(Channel(statement));
+    public Task A_channel_to_one_http_address_is_reported(string statement) =>
+        CreateRuleTest().VerifyAsync(CreateChannelProgram(statement));
 
     [Fact]
     public Task An_address_from_the_configuration_of_a_deployment_is_reported() =>
-        Rule(("appsettings.json", """{ "Orders": { "Grpc": "https://orders.corp" } }"""))
-            .VerifyAsync(Channel("var c = GrpcChannel.[|ForAddress|](configuration[\"Orders:Grpc\"]!);"));
+        CreateRuleTest(("appsettings.json", """{ "Orders": { "Grpc": "https://orders.corp" } }"""))
+            .VerifyAsync(CreateChannelProgram("var c = GrpcChannel.[|ForAddress|](configuration[\"Orders:Grpc\"]!);"));
 
     [Theory]
     [InlineData("builder.Services.[|AddGrpcClient<OrdersClient>|](o => o.Address = new Uri(\"https://orders.corp\"));")]
@@ -71,7 +72,7 @@ public sealed class Spof1007Tests
         "builder.Services.[|AddGrpcClient<OrdersClient>|](\"orders\", o => o.Address = new Uri(\"https://orders.corp\")).ConfigureChannel(o => o.MaxRetryAttempts = 3);"
     )]
     public Task A_registered_client_with_one_http_address_is_reported(string statement) =>
-        Rule().VerifyAsync(Registration(statement));
+        CreateRuleTest().VerifyAsync(CreateRegistrationProgram(statement));
 
     [Theory]
     [InlineData("var c = GrpcChannel.ForAddress(\"dns:///orders.corp\");")]
@@ -88,10 +89,11 @@ public sealed class Spof1007Tests
     [InlineData("if (env.IsDevelopment()) { var c = GrpcChannel.ForAddress(\"https://orders.corp\"); }")]
     [InlineData("var c = GrpcChannel.ForAddress(\"https://orders.example.com\");")]
     [InlineData("var c = Channels.ForAddress(\"https://orders.corp\");")]
-    public Task Other_channels_are_not(string statement) =>
-        Rule()
+    public Task Other_channels_are_not_reported(string statement) =>
+        CreateRuleTest()
             .VerifyAsync(
-                Channel(statement) + " static class Channels { public static object ForAddress(string address) => address; }"
+                CreateChannelProgram(statement)
+                    + " static class Channels { public static object ForAddress(string address) => address; }"
             );
 
     [Theory]
@@ -121,5 +123,6 @@ public sealed class Spof1007Tests
         ""
     )]
     [InlineData("builder.Services.AddGrpcClient<OrdersClient>();", "")]
-    public Task Other_registrations_are_not(string statement, string more) => Rule().VerifyAsync(Registration(statement, more));
+    public Task Other_registrations_are_not_reported(string statement, string more) =>
+        CreateRuleTest().VerifyAsync(CreateRegistrationProgram(statement, more));
 }

@@ -58,7 +58,7 @@ public sealed class Spof1008Tests
     public Task A_single_host_is_listed(string statement) => VerifyAsync(statement);
 
     [Fact]
-    public Task A_single_host_of_the_configuration_is_listed() =>
+    public Task A_single_host_from_configuration_is_listed() =>
         VerifyAsync(
             "using var m = [|new System.Net.Mail.SmtpClient(configuration[\"Smtp:Host\"])|];",
             ("appsettings.json", """{ "Smtp": { "Host": "relay.corp" } }""")
@@ -77,5 +77,5 @@ public sealed class Spof1008Tests
     [InlineData("var d = new DirectoryEntry(\"LDAP://contoso.com/OU=Shop,DC=contoso,DC=com\");")]
     [InlineData("if (env.IsDevelopment()) { mail.Host = \"relay.corp\"; }")]
     [InlineData("using var t = new System.Net.Sockets.TcpClient(\"legacy.corp\", 9000);")]
-    public Task Others_are_not(string statement) => VerifyAsync(statement);
+    public Task Other_hosts_are_not_listed(string statement) => VerifyAsync(statement);
 }

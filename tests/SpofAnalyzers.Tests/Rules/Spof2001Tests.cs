@@ -5,11 +5,13 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2001Tests
 {
-    private static RuleTest Rule(params (string Path, string Text)[] files) =>
+    private static RuleTest CreateRuleTest(params (string Path, string Text)[] files) =>
         new() { Analyzer = new Spof2001Analyzer(), AdditionalFiles = files };
 
-    /// <summary>A top-level web program that registers a context with the given call; the call is marked when <c>[|…|]</c> is in it.</summary>
-    private static string Program(string call) =>
+    /// <summary>
+    /// Creates a top-level web program that registers a context with the given call. The call can contain <c>[|…|]</c> markup.
+    /// </summary>
+    private static string CreateProgram(string call) =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             var builder = WebApplication.CreateBuilder(args);
@@ -18,11 +20,11 @@ public sealed class Spof2001Tests
             class OrdersDb(DbContextOptions<OrdersDb> options) : DbContext(options);
             """;
 
-    private static string Sql(string connectionString, bool fires) =>
-        Program(fires ? $"[|UseSqlServer|](\"{connectionString}\")" : $"UseSqlServer(\"{connectionString}\")");
+    private static string CreateSqlServerSource(string connectionString, bool fires) =>
+        CreateProgram(fires ? $"[|UseSqlServer|](\"{connectionString}\")" : $"UseSqlServer(\"{connectionString}\")");
 
-    private static string Postgres(string connectionString, bool fires) =>
-        Program(fires ? $"[|UseNpgsql|](\"{connectionString}\")" : $"UseNpgsql(\"{connectionString}\")");
+    private static string CreatePostgresSource(string connectionString, bool fires) =>
+        CreateProgram(fires ? $"[|UseNpgsql|](\"{connectionString}\")" : $"UseNpgsql(\"{connectionString}\")");
 
     [Theory]
     [InlineData("Server=sql01.corp.contoso.com,1433;Database=Orders;Encrypt=true")]
@@ -31,7 +33,8 @@ public sealed class Spof2001Tests
     [InlineData("Server=sql01.corp\\\\PROD;Database=Orders")]
     [InlineData("Server=sql01.corp;Database=Orders;MultiSubnetFailover=false")]
     [InlineData("Server=52.10.20.30;Database=Orders")]
-    public Task One_Sql_Server_is_reported(string connectionString) => Rule().VerifyAsync(Sql(connectionString, fires: true));
+    public Task A_single_SQL_Server_is_reported(string connectionString) =>
+        CreateRuleTest().VerifyAsync(CreateSqlServerSource(connectionString, fires: true));
 
     [Theory]
     [InlineData("Server=localhost;Database=Orders")]
@@ -47,7 +50,8 @@ public sealed class Spof2001Tests
     [InlineData("Server=ag.contoso.com;Database=Orders;MultiSubnetFailover=True")]
     [InlineData("Server=<your-server>;Database=Orders")]
     [InlineData("Server=db.example.com;Database=Orders")]
-    public Task Other_Sql_Servers_are_not(string connectionString) => Rule().VerifyAsync(Sql(connectionString, fires: false));
+    public Task Other_SQL_Server_connections_are_not_reported(string connectionString) =>
+        CreateRuleTest().VerifyAsync(CreateSqlServerSource(connectionString, fires: false));
 
     [Theory]
     [InlineData("Host=pg01.corp;Database=Orders", true)]
@@ -56,12 +60,12 @@ public sealed class Spof2001Tests
     [InlineData("Host=pg01.corp;Database=Orders;Target Session Attributes=primary", false)]
     [InlineData("Host=postgres;Database=Orders", false)]
     [InlineData("Host=x.postgres.database.azure.com;Database=Orders", false)]
-    public Task A_comma_is_the_next_host_for_PostgreSql(string connectionString, bool fires) =>
-        Rule().VerifyAsync(Postgres(connectionString, fires));
+    public Task A_comma_separates_hosts_for_PostgreSql(string connectionString, bool fires) =>
+        CreateRuleTest().VerifyAsync(CreatePostgresSource(connectionString, fires));
 
     [Fact]
-    public Task Drivers_without_EF_are_judged_too() =>
-        Rule()
+    public Task Drivers_used_without_EF_are_analyzed() =>
+        CreateRuleTest()
             .VerifyAsync(
                 """
                 class Repository
@@ -76,9 +80,9 @@ public sealed class Spof2001Tests
             );
 
     [Fact]
-    public async Task The_key_is_looked_up_in_the_environments_that_are_evidence()
+    public async Task The_key_is_looked_up_in_the_environments_that_are_not_ignored()
     {
-        var rule = Rule(
+        var rule = CreateRuleTest(
             ("appsettings.json", """{ "ConnectionStrings": { "Orders": "Host=localhost;Database=o" } }"""),
             ("appsettings.Development.json", """{ "ConnectionStrings": { "Orders": "Host=dev01.corp;Database=o" } }"""),
             (
@@ -86,7 +90,7 @@ public sealed class Spof2001Tests
                 "{\n  \"ConnectionStrings\": {\n    \"Orders\": \"Host=pg01.corp;Database=o;Username=svc;Password=hunter2\"\n  }\n}"
             )
         );
-        var source = Program("[|UseNpgsql|](builder.Configuration.GetConnectionString(\"Orders\"))");
+        var source = CreateProgram("[|UseNpgsql|](builder.Configuration.GetConnectionString(\"Orders\"))");
         await rule.VerifyAsync(source);
         var diagnostic = Assert.Single(await rule.RunAsync(source));
         Assert.Equal(DiagnosticSeverity.Warning, diagnostic.Severity);
@@ -104,17 +108,17 @@ public sealed class Spof2001Tests
     [InlineData("appsettings.json", "")]
     [InlineData("appsettings.Production.json", "Host=pg01.corp,pg02.corp")]
     [InlineData("appsettings.Production.json", "Host=postgres")]
-    public Task Configuration_that_is_no_evidence_of_one_host_is_silent(string file, string value) =>
-        Rule((file, $$"""{ "ConnectionStrings": { "Orders": "{{value}}" } }"""))
-            .VerifyAsync(Program("UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))"));
+    public Task Configuration_that_does_not_show_a_single_host_is_not_reported(string file, string value) =>
+        CreateRuleTest((file, $$"""{ "ConnectionStrings": { "Orders": "{{value}}" } }"""))
+            .VerifyAsync(CreateProgram("UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))"));
 
     [Fact]
     public Task A_key_without_a_value_is_unknown() =>
-        Rule().VerifyAsync(Program("UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))"));
+        CreateRuleTest().VerifyAsync(CreateProgram("UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))"));
 
     [Fact]
-    public Task A_bound_options_class_leads_to_the_file() =>
-        Rule(("appsettings.json", """{ "Db": { "Main": "Server=sql01.corp;Database=o" } }"""))
+    public Task A_bound_options_class_is_resolved_to_the_settings_file() =>
+        CreateRuleTest(("appsettings.json", """{ "Db": { "Main": "Server=sql01.corp;Database=o" } }"""))
             .VerifyAsync(
                 """
                 using Microsoft.EntityFrameworkCore;
@@ -129,7 +133,7 @@ public sealed class Spof2001Tests
 
     [Fact]
     public Task An_extension_method_is_followed_to_its_only_call() =>
-        Rule(("appsettings.Staging.json", """{ "ConnectionStrings": { "Orders": "Server=10.0.0.4" } }"""))
+        CreateRuleTest(("appsettings.Staging.json", """{ "ConnectionStrings": { "Orders": "Server=10.0.0.4" } }"""))
             .VerifyAsync(
                 """
                 using Microsoft.EntityFrameworkCore;
@@ -145,10 +149,11 @@ public sealed class Spof2001Tests
             );
 
     [Fact]
-    public async Task A_read_only_replica_is_information()
+    public async Task A_read_only_replica_has_info_severity()
     {
         var found = Assert.Single(
-            await Rule().RunAsync(Sql("Server=sql01.corp;Database=o;ApplicationIntent=ReadOnly", fires: false))
+            await CreateRuleTest()
+                .RunAsync(CreateSqlServerSource("Server=sql01.corp;Database=o;ApplicationIntent=ReadOnly", fires: false))
         );
         Assert.Equal(DiagnosticSeverity.Info, found.Severity);
     }
@@ -158,11 +163,12 @@ public sealed class Spof2001Tests
     [InlineData("UseSqlServer(args[0])")]
     [InlineData("UseAzureSql(\"Server=sql01.corp\")")]
     [InlineData("UseSqlServer()")]
-    public Task Unknown_and_managed_connections_are_silent(string call) => Rule().VerifyAsync(Program(call));
+    public Task Unknown_and_managed_connections_are_not_reported(string call) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(call));
 
     [Fact]
-    public Task Development_branches_are_silent() =>
-        Rule()
+    public Task Development_branches_are_not_reported() =>
+        CreateRuleTest()
             .VerifyAsync(
                 """
                 using Microsoft.EntityFrameworkCore;
@@ -178,7 +184,7 @@ public sealed class Spof2001Tests
     [InlineData("spof.allowed_hosts = sql.ha.contoso.com")]
     [InlineData("spof.connection_names_ignored = Orders, Other")]
     [InlineData("spof.application_kind = tool")]
-    public Task Options_silence_it(string option)
+    public Task Options_can_suppress_the_diagnostic(string option)
     {
         var rule = new RuleTest
         {
@@ -186,26 +192,26 @@ public sealed class Spof2001Tests
             Options = [option],
             AdditionalFiles = [("appsettings.json", """{ "ConnectionStrings": { "Orders": "Server=sql.ha.contoso.com" } }""")],
         };
-        return rule.VerifyAsync(Program("UseSqlServer(builder.Configuration.GetConnectionString(\"Orders\"))"));
+        return rule.VerifyAsync(CreateProgram("UseSqlServer(builder.Configuration.GetConnectionString(\"Orders\"))"));
     }
 
     [Fact]
-    public Task Environments_that_are_no_evidence_are_an_option() =>
+    public Task The_ignored_environments_are_configurable() =>
         new RuleTest
         {
             Analyzer = new Spof2001Analyzer(),
             Options = ["spof.ignored_environments = Staging"],
             AdditionalFiles = [("appsettings.Staging.json", """{ "ConnectionStrings": { "Orders": "Server=10.0.0.4" } }""")],
-        }.VerifyAsync(Program("UseSqlServer(builder.Configuration.GetConnectionString(\"Orders\"))"));
+        }.VerifyAsync(CreateProgram("UseSqlServer(builder.Configuration.GetConnectionString(\"Orders\"))"));
 
     [Fact]
-    public Task Test_projects_are_silent() =>
+    public Task Test_projects_are_not_analyzed() =>
         new RuleTest { Analyzer = new Spof2001Analyzer(), AssemblyName = "Shop.Tests" }.VerifyAsync(
-            Sql("Server=sql01.corp", fires: false)
+            CreateSqlServerSource("Server=sql01.corp", fires: false)
         );
 
     [Fact]
-    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+    public Task A_packable_library_is_not_analyzed() =>
         new RuleTest
         {
             Analyzer = new Spof2001Analyzer(),
@@ -214,7 +220,7 @@ public sealed class Spof2001Tests
         }.VerifyAsync("class A { void M() { using var c = new Npgsql.NpgsqlConnection(\"Host=10.0.0.5\"); } }");
 
     [Fact]
-    public Task Without_a_driver_nothing_is_looked_at() =>
+    public Task A_project_without_a_driver_is_not_analyzed() =>
         new RuleTest { Analyzer = new Spof2001Analyzer(), References = ReferenceBag.FrameworkOnly }.VerifyAsync(
             """
             class NpgsqlConnection { public NpgsqlConnection(string connectionString) { } }

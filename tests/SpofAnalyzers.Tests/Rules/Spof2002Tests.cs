@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2002Tests
 {
-    /// <summary>MySql.Data and its provider for EF Core, whose licence keeps them out of the reference bag.</summary>
+    /// <summary>Stubs for MySql.Data and its EF Core provider, whose license excludes them from the test references.</summary>
     private static readonly (string, string)[] MySqlData =
     [
         (
@@ -15,7 +15,7 @@ public sealed class Spof2002Tests
         ),
     ];
 
-    private static RuleTest Rule(params (string Path, string Text)[] files) =>
+    private static RuleTest CreateRuleTest(params (string Path, string Text)[] files) =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -23,18 +23,18 @@ public sealed class Spof2002Tests
             AdditionalFiles = files,
         };
 
-    private static string Connection(string creation) =>
+    private static string CreateConnectionProgram(string creation) =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddScoped(_ => {{creation}});
             builder.Build().Run();
             """;
 
-    private static string Sql(string text) => $"new Microsoft.Data.SqlClient.SqlConnection(\"{text}\")";
+    private static string CreateSqlClientSource(string text) => $"new Microsoft.Data.SqlClient.SqlConnection(\"{text}\")";
 
-    private static string OldSql(string text) => $"new System.Data.SqlClient.SqlConnection(\"{text}\")";
+    private static string CreateLegacySqlClientSource(string text) => $"new System.Data.SqlClient.SqlConnection(\"{text}\")";
 
-    private static string Postgres(string text) => $"new Npgsql.NpgsqlConnection(\"{text}\")";
+    private static string CreatePostgresSource(string text) => $"new Npgsql.NpgsqlConnection(\"{text}\")";
 
     [Theory]
     [InlineData("Server=sql01;Failover Partner=sql02")]
@@ -43,7 +43,8 @@ public sealed class Spof2002Tests
     [InlineData("Server=sql01;Failover Partner=sql02;Database=Orders;Multi Subnet Failover=yes")]
     [InlineData("Server=sql01;Failover Partner=sql02;Database=Orders;ApplicationIntent=ReadOnly")]
     [InlineData("Data Source=np:sql01;Database=Orders;MultiSubnetFailover=true")]
-    public Task Settings_that_SqlClient_rejects_are_reported(string text) => Rule().VerifyAsync(Connection($"[|{Sql(text)}|]"));
+    public Task Settings_that_SqlClient_rejects_are_reported(string text) =>
+        CreateRuleTest().VerifyAsync(CreateConnectionProgram($"[|{CreateSqlClientSource(text)}|]"));
 
     [Theory]
     [InlineData("Server=sql01;Failover Partner=sql02;Database=Orders")]
@@ -53,7 +54,8 @@ public sealed class Spof2002Tests
     [InlineData("Server=ag.corp\\\\prod;Database=Orders;MultiSubnetFailover=True")]
     [InlineData("Server=tcp:ag.corp,1433;Database=Orders;Multi Subnet Failover=True")]
     [InlineData("Server=sql01;Database=Orders;Connect Retry Count=3")]
-    public Task Others_are_not(string text) => Rule().VerifyAsync(Connection(Sql(text)));
+    public Task Other_SqlClient_settings_are_not_reported(string text) =>
+        CreateRuleTest().VerifyAsync(CreateConnectionProgram(CreateSqlClientSource(text)));
 
     [Theory]
     [InlineData("Server=ag.corp;Database=Orders;Multi Subnet Failover=True", true)]
@@ -64,8 +66,11 @@ public sealed class Spof2002Tests
     [InlineData("Server=ag.corp;Database=Orders;MultiSubnetFailover=True;ConnectRetryCount=3", false)]
     [InlineData("Server=sql01;Database=Orders;Failover Partner=sql02", false)]
     [InlineData("Server=sql01;Database=Orders;Connect Timeout=30;Initial Catalog=Orders", false)]
-    public Task The_old_SqlClient_knows_one_spelling_each(string text, bool fires) =>
-        Rule().VerifyAsync(Connection(fires ? $"[|{OldSql(text)}|]" : OldSql(text)));
+    public Task The_legacy_SqlClient_accepts_only_one_spelling_of_each_keyword(string text, bool fires) =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateConnectionProgram(fires ? $"[|{CreateLegacySqlClientSource(text)}|]" : CreateLegacySqlClientSource(text))
+            );
 
     [Theory]
     [InlineData("Host=pg01;Database=orders;Target Session Attributes=primary", true)]
@@ -75,13 +80,17 @@ public sealed class Spof2002Tests
     [InlineData("Host=pg01,pg02;Database=orders;Target Session Attributes=primary", false)]
     [InlineData("Database=orders;Target Session Attributes=primary", false)]
     [InlineData("Host=pg01;Database=orders", false)]
-    public Task One_host_has_no_roles(string text, bool fires) =>
-        Rule().VerifyAsync(Connection(fires ? $"[|{Postgres(text)}|]" : Postgres(text)));
+    public Task A_server_role_is_not_supported_with_a_single_host(string text, bool fires) =>
+        CreateRuleTest()
+            .VerifyAsync(CreateConnectionProgram(fires ? $"[|{CreatePostgresSource(text)}|]" : CreatePostgresSource(text)));
 
     [Fact]
     public async Task A_host_list_without_a_role_is_a_suggestion()
     {
-        var found = Assert.Single(await Rule().RunAsync(Connection(Postgres("Host=pg01,pg02;Database=orders;Password=hunter2"))));
+        var found = Assert.Single(
+            await CreateRuleTest()
+                .RunAsync(CreateConnectionProgram(CreatePostgresSource("Host=pg01,pg02;Database=orders;Password=hunter2")))
+        );
         Assert.Equal(Microsoft.CodeAnalysis.DiagnosticSeverity.Info, found.Severity);
         Assert.DoesNotContain("hunter2", found.ToString(), StringComparison.Ordinal);
     }
@@ -90,10 +99,10 @@ public sealed class Spof2002Tests
     [InlineData("new Npgsql.NpgsqlConnection(\"Host=localhost:5432,localhost:5433;Database=orders\")")]
     [InlineData("new Npgsql.NpgsqlDataSourceBuilder(\"Host=pg01,pg02;Database=orders\").BuildMultiHost()")]
     [InlineData("new Npgsql.NpgsqlConnection(\"Host=pg01,pg02;Database=orders;Target Session Attributes=any\")")]
-    public Task A_host_list_whose_role_is_settled_or_that_is_local_is_not(string creation) =>
-        Rule()
+    public Task A_host_list_with_a_specified_role_or_local_hosts_is_not_reported(string creation) =>
+        CreateRuleTest()
             .VerifyAsync(
-                Connection(
+                CreateConnectionProgram(
                     creation.Replace(
                         "new Npgsql.NpgsqlDataSourceBuilder(\"Host=pg01,pg02;Database=orders\").BuildMultiHost()",
                         "MultiHost()",
@@ -110,19 +119,22 @@ public sealed class Spof2002Tests
                     """
             );
 
-    /// <summary>Before version 10 a data source of several hosts throws when its text names a role: there the fix must not write one.</summary>
+    /// <summary>
+    /// Before Npgsql 10, a multi-host data source throws if its connection string specifies a role, so the fix must not add one
+    /// there.
+    /// </summary>
     [Theory]
     [InlineData("9.0.2", "Host=pg01,pg02;Target Session Attributes=primary", "Warning")]
     [InlineData("9.0.2", "Host=pg01,pg02", "Info")]
     [InlineData("10.0.3", "Host=pg01,pg02;Target Session Attributes=primary", "")]
     [InlineData("10.0.3", "Host=pg01,pg02", "Info appendText")]
-    public async Task The_version_of_Npgsql_decides_where_a_data_source_is_told_the_role(
+    public async Task The_Npgsql_version_determines_where_the_role_of_a_data_source_is_set(
         string version,
         string text,
         string expected
     )
     {
-        var npgsql = DeclaredLibrary.Of(
+        var npgsql = DeclaredLibrary.CreateReference(
             "Npgsql",
             $$"""
             [assembly: System.Reflection.AssemblyVersion("{{version}}")]
@@ -135,7 +147,7 @@ public sealed class Spof2002Tests
             Rule = "SPOF2002",
             References = [.. ReferenceBag.All.Where(r => !r.Display!.EndsWith("Npgsql.dll", StringComparison.Ordinal)), npgsql],
         };
-        var found = await rule.RunAsync(Connection($"new Npgsql.NpgsqlDataSourceBuilder(\"{text}\")"));
+        var found = await rule.RunAsync(CreateConnectionProgram($"new Npgsql.NpgsqlDataSourceBuilder(\"{text}\")"));
         Assert.Equal(
             expected,
             string.Join(" ", found.Select(d => d.Severity + (d.Properties.ContainsKey("appendText") ? " appendText" : "")))
@@ -143,22 +155,26 @@ public sealed class Spof2002Tests
     }
 
     [Fact]
-    public Task Connections_for_reading_may_take_a_standby() =>
-        Rule(("appsettings.json", """{ "ConnectionStrings": { "OrdersReplica": "Host=pg01,pg02;Database=orders" } }"""))
-            .VerifyAsync(Connection("new Npgsql.NpgsqlConnection(builder.Configuration.GetConnectionString(\"OrdersReplica\"))"));
+    public Task Read_connections_may_use_a_standby() =>
+        CreateRuleTest(("appsettings.json", """{ "ConnectionStrings": { "OrdersReplica": "Host=pg01,pg02;Database=orders" } }"""))
+            .VerifyAsync(
+                CreateConnectionProgram(
+                    "new Npgsql.NpgsqlConnection(builder.Configuration.GetConnectionString(\"OrdersReplica\"))"
+                )
+            );
 
     [Theory]
     [InlineData("""new MySql.Data.MySqlClient.MySqlConnection("Server=a,b;Load Balance=FailOver")""", true)]
     [InlineData("""new MySql.Data.MySqlClient.MySqlConnection("Server=a,b;LoadBalance=RoundRobin")""", true)]
     [InlineData("""new MySql.Data.MySqlClient.MySqlConnection("Server=a,b;Database=orders")""", false)]
     [InlineData("""new MySqlConnector.MySqlConnection("Server=a,b;Load Balance=FailOver")""", false)]
-    public Task MySql_Data_has_no_load_balance(string creation, bool fires) =>
+    public Task MySql_Data_does_not_support_the_load_balance_setting(string creation, bool fires) =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF2002",
             Libraries = MySqlData,
-        }.VerifyAsync(Connection(fires ? $"[|{creation}|]" : creation));
+        }.VerifyAsync(CreateConnectionProgram(fires ? $"[|{creation}|]" : creation));
 
     [Theory]
     [InlineData("ApplicationRegion = \"West Europe\", LimitToEndpoint = true", true)]
@@ -167,26 +183,26 @@ public sealed class Spof2002Tests
     [InlineData("ApplicationRegion = \"West Europe\", LimitToEndpoint = false", false)]
     [InlineData("ApplicationRegion = null, ApplicationPreferredRegions = new[] { \"North Europe\" }", false)]
     [InlineData("LimitToEndpoint = true", false)]
-    public Task Regions_and_one_endpoint_exclude_each_other(string settings, bool fires)
+    public Task Regions_and_a_single_endpoint_are_mutually_exclusive(string settings, bool fires)
     {
         var creation = $"new Microsoft.Azure.Cosmos.CosmosClientOptions {{ {settings} }}";
         return new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2002" }.VerifyAsync(
-            Connection(fires ? $"[|{creation}|]" : creation)
+            CreateConnectionProgram(fires ? $"[|{creation}|]" : creation)
         );
     }
 
     [Fact]
-    public async Task A_configured_string_is_judged_where_it_holds()
+    public async Task A_configured_connection_string_is_analyzed_where_it_applies()
     {
         var found = Assert.Single(
-            await Rule(
+            await CreateRuleTest(
                     (
                         "appsettings.Production.json",
                         """{ "ConnectionStrings": { "Orders": "Server=sql01;Failover Partner=sql02" } }"""
                     )
                 )
                 .RunAsync(
-                    Connection(
+                    CreateConnectionProgram(
                         "new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration.GetConnectionString(\"Orders\"))"
                     )
                 )
@@ -208,12 +224,12 @@ public sealed class Spof2002Tests
         "builder.Environment.IsDevelopment() ? new Microsoft.Data.SqlClient.SqlConnection(\"Server=sql01;Failover Partner=sql02\") : null!"
     )]
     [InlineData("new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration.GetConnectionString(\"Orders\"))")]
-    public Task Strings_that_are_not_complete_or_not_for_production_are_not_judged(string creation) =>
-        Rule().VerifyAsync(Connection(creation));
+    public Task Incomplete_and_non_production_connection_strings_are_not_analyzed(string creation) =>
+        CreateRuleTest().VerifyAsync(CreateConnectionProgram(creation));
 
     [Fact]
-    public Task EF_registrations_are_judged_too() =>
-        Rule()
+    public Task EF_registrations_are_analyzed() =>
+        CreateRuleTest()
             .VerifyAsync(
                 """
                 using Microsoft.EntityFrameworkCore;
@@ -237,7 +253,8 @@ public sealed class Spof2002Tests
         "Server=sql01;Application Intent=ReadOnly;Failover Partner=sql02;Database='a;b'",
         "Server=sql01;Failover Partner=sql02;Database='a;b'"
     )]
-    public Task The_fix_removes_what_loses(string before, string after) => FixAsync($"[|{Sql(before)}|]", Sql(after));
+    public Task The_fix_removes_the_conflicting_setting(string before, string after) =>
+        VerifyFixAsync($"[|{CreateSqlClientSource(before)}|]", CreateSqlClientSource(after));
 
     [Theory]
     [InlineData(
@@ -245,8 +262,8 @@ public sealed class Spof2002Tests
         "Server=ag;Database=Orders;MultiSubnetFailover=True;Encrypt=true"
     )]
     [InlineData("Server=sql01;Database=Orders;FailoverPartner=sql02", "Server=sql01;Database=Orders;Failover Partner=sql02")]
-    public Task The_fix_spells_as_the_driver_does(string before, string after) =>
-        FixAsync($"[|{OldSql(before)}|]", OldSql(after));
+    public Task The_fix_uses_the_spelling_of_the_driver(string before, string after) =>
+        VerifyFixAsync($"[|{CreateLegacySqlClientSource(before)}|]", CreateLegacySqlClientSource(after));
 
     [Theory]
     [InlineData("\"Host=pg01,pg02;Database=orders;\"", "\"Host=pg01,pg02;Database=orders;Target Session Attributes=primary\"")]
@@ -255,27 +272,30 @@ public sealed class Spof2002Tests
         "@\"Host=pg01,pg02;Password=\"\"a;b\"\";Target Session Attributes=primary\""
     )]
     [InlineData("\"Host=pg01;Target Session Attributes=primary;Database=orders\"", "\"Host=pg01;Database=orders\"")]
-    public Task The_fix_settles_the_role(string before, string after) =>
-        FixAsync($"[|new Npgsql.NpgsqlConnection({before})|]", $"new Npgsql.NpgsqlConnection({after})");
+    public Task The_fix_specifies_the_server_role(string before, string after) =>
+        VerifyFixAsync($"[|new Npgsql.NpgsqlConnection({before})|]", $"new Npgsql.NpgsqlConnection({after})");
 
     [Theory]
     [InlineData("\"Server=sql01;Failover Partner=sql02\"")]
     [InlineData("\"Server=sql01;Database=Orders;MultiSubnetFailover=True;\" + \"Failover Partner=sql02\"")]
-    public Task No_fix_invents_a_database_or_joins_pieces(string text) =>
-        FixAsync(
+    public Task No_fix_is_offered_for_a_missing_database_name_or_a_concatenated_string(string text) =>
+        VerifyFixAsync(
             $"[|new Microsoft.Data.SqlClient.SqlConnection({text})|]",
             $"[|new Microsoft.Data.SqlClient.SqlConnection({text})|]"
         );
 
     [Fact]
-    public Task The_fix_removes_the_setting_of_Cosmos_that_loses() =>
+    public Task The_fix_removes_the_conflicting_Cosmos_setting() =>
         new FixTest<DefaultRulesAnalyzer, Spof2002CodeFix>("SPOF2002").VerifyAsync(
-            Connection(
+            CreateConnectionProgram(
                 "[|new Microsoft.Azure.Cosmos.CosmosClientOptions { ApplicationRegion = \"West Europe\", LimitToEndpoint = true }|]"
             ),
-            Connection("new Microsoft.Azure.Cosmos.CosmosClientOptions { ApplicationRegion = \"West Europe\" }")
+            CreateConnectionProgram("new Microsoft.Azure.Cosmos.CosmosClientOptions { ApplicationRegion = \"West Europe\" }")
         );
 
-    private static Task FixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof2002CodeFix>("SPOF2002").VerifyAsync(Connection(before), Connection(after));
+    private static Task VerifyFixAsync(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, Spof2002CodeFix>("SPOF2002").VerifyAsync(
+            CreateConnectionProgram(before),
+            CreateConnectionProgram(after)
+        );
 }

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2003Tests
 {
-    /// <summary>Pomelo takes an older EF Core than the other packages.</summary>
+    /// <summary>Pomelo requires an older EF Core version than the other packages.</summary>
     private static readonly (string, string)[] Pomelo =
     [
         (
@@ -59,7 +59,7 @@ public sealed class Spof2003Tests
         ),
     ];
 
-    private static RuleTest Rule((string, string)[]? libraries = null) =>
+    private static RuleTest CreateRuleTest((string, string)[]? libraries = null) =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -67,7 +67,7 @@ public sealed class Spof2003Tests
             Libraries = libraries ?? [],
         };
 
-    private static string Program(string call, string more = "") =>
+    private static string CreateProgram(string call, string more = "") =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             using Microsoft.EntityFrameworkCore.Infrastructure;
@@ -79,7 +79,8 @@ public sealed class Spof2003Tests
             {{more}}
             """;
 
-    private static string Context(string call, string more = "") => Program($"AddDbContext<OrdersDb>(o => o.{call})", more);
+    private static string CreateContextSource(string call, string more = "") =>
+        CreateProgram($"AddDbContext<OrdersDb>(o => o.{call})", more);
 
     [Theory]
     [InlineData("[|UseSqlServer|](text)")]
@@ -95,9 +96,9 @@ public sealed class Spof2003Tests
     [InlineData("[|UseSqlServer|](text, Options.Plain)")]
     [InlineData("[|UseSqlServer|](text, sql => Options.Plain(sql))")]
     public Task A_context_without_retries_is_reported(string call) =>
-        Rule()
+        CreateRuleTest()
             .VerifyAsync(
-                Context(
+                CreateContextSource(
                     call,
                     """
                     static class Options { public static void Plain(SqlServerDbContextOptionsBuilder sql) => sql.CommandTimeout(30); }
@@ -119,10 +120,10 @@ public sealed class Spof2003Tests
     [InlineData("UseNpgsql(text, npgsql => npgsql.EnableRetryOnFailure(3))")]
     [InlineData("UseSqlServer(new Microsoft.Data.SqlClient.SqlConnection(text))")]
     [InlineData("UseSqlServer()")]
-    public Task Contexts_that_retry_or_that_others_complete_are_not(string call) =>
-        Rule()
+    public Task Contexts_that_retry_or_are_configured_elsewhere_are_not_reported(string call) =>
+        CreateRuleTest()
             .VerifyAsync(
-                Context(
+                CreateContextSource(
                     call,
                     """
                     static class Options
@@ -136,7 +137,7 @@ public sealed class Spof2003Tests
                 )
             );
 
-    /// <summary>There a lost connection has the error number 0, which the strategy does not repeat unless it is told.</summary>
+    /// <summary>On Linux, a lost connection has error number 0, which the strategy retries only if it is configured to.</summary>
     [Theory]
     [InlineData(
         "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure())",
@@ -154,14 +155,17 @@ public sealed class Spof2003Tests
         "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(new[] { 4060 }))",
         "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(new[] { 4060 }))"
     )]
-    public Task A_strategy_that_repeats_no_lost_connection_on_Linux_is_completed(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003").VerifyAsync(Context(before), Context(after));
+    public Task A_strategy_that_does_not_retry_lost_connections_on_Linux_is_fixed(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003").VerifyAsync(
+            CreateContextSource(before),
+            CreateContextSource(after)
+        );
 
     [Fact]
-    public Task On_Windows_the_strategy_knows_the_errors() =>
-        Rule()
+    public Task On_Windows_the_strategy_already_retries_lost_connections() =>
+        CreateRuleTest()
             .VerifyAsync(
-                Context(
+                CreateContextSource(
                     "UseSqlServer(text, sql => sql.EnableRetryOnFailure())",
                     "static class Host { static void UseWindowsService() { } public static void Run() => UseWindowsService(); }"
                 )
@@ -171,23 +175,26 @@ public sealed class Spof2003Tests
     [InlineData("AddSqlServer<OrdersDb>(text)", "AddSqlServer<OrdersDb>")]
     [InlineData("AddNpgsql<OrdersDb>(text)", "AddNpgsql<OrdersDb>")]
     [InlineData("AddSqlServer<OrdersDb>(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))", null)]
-    public Task Shortcuts_on_the_services_count(string call, string? reported) =>
-        Rule()
-            .VerifyAsync(Program(reported is null ? call : call.Replace(reported, $"[|{reported}|]", StringComparison.Ordinal)));
+    public Task Shorthand_service_registrations_are_analyzed(string call, string? reported) =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateProgram(reported is null ? call : call.Replace(reported, $"[|{reported}|]", StringComparison.Ordinal))
+            );
 
     [Theory]
     [InlineData("[|UseMySql|](text!, ServerVersion.Parse(\"8.0\"))")]
     [InlineData("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySql => mySql.EnableRetryOnFailure())")]
-    public Task Pomelo_counts(string call) => Rule(Pomelo).VerifyAsync(Context(call));
+    public Task Pomelo_registrations_are_analyzed(string call) => CreateRuleTest(Pomelo).VerifyAsync(CreateContextSource(call));
 
     [Theory]
     [InlineData("UseSqlServer(text, sql => Contoso.Data.Defaults.Given.Apply(sql))")]
     [InlineData("UseSqlServer(text, Contoso.Data.Defaults.Given.Apply)")]
-    public Task Options_that_pass_through_unseen_code_are_not_judged(string call) => Rule(Shared).VerifyAsync(Context(call));
+    public Task Options_that_pass_through_unavailable_code_are_not_analyzed(string call) =>
+        CreateRuleTest(Shared).VerifyAsync(CreateContextSource(call));
 
     [Fact]
     public Task A_context_that_Aspire_enriches_retries() =>
-        Rule(Aspire)
+        CreateRuleTest(Aspire)
             .VerifyAsync(
                 """
                 using Microsoft.EntityFrameworkCore;
@@ -211,29 +218,30 @@ public sealed class Spof2003Tests
     [InlineData(
         "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) => o.UseSqlServer(Text(), s => s.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 })); static string Text() => \"\"; }"
     )]
-    public Task Code_of_tools_and_of_development_is_not_judged(string more) =>
-        Rule().VerifyAsync(Context("UseAzureSql(text)", more));
+    public Task Tool_and_development_code_is_not_analyzed(string more) =>
+        CreateRuleTest().VerifyAsync(CreateContextSource("UseAzureSql(text)", more));
 
     [Fact]
     public Task A_context_that_configures_itself_is_reported() =>
-        Rule()
+        CreateRuleTest()
             .VerifyAsync(
-                Context(
+                CreateContextSource(
                     "UseAzureSql(text)",
                     "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) => o.[|UseSqlServer|](\"Server=sql01\"); }"
                 )
             );
 
     [Fact]
-    public Task Migrators_and_engines_with_retries_by_default_are_not_judged() =>
+    public Task Migrators_and_engines_that_retry_by_default_are_not_analyzed() =>
         Task.WhenAll(
             new RuleTest
             {
                 Analyzer = new DefaultRulesAnalyzer(),
                 Rule = "SPOF2003",
                 AssemblyName = "Shop.Migrator",
-            }.VerifyAsync(Context("UseSqlServer(text)")),
-            Rule().VerifyAsync(Context("ConfigureSqlEngine(e => e.EnableRetryOnFailureByDefault()).UseSqlServer(text)"))
+            }.VerifyAsync(CreateContextSource("UseSqlServer(text)")),
+            CreateRuleTest()
+                .VerifyAsync(CreateContextSource("ConfigureSqlEngine(e => e.EnableRetryOnFailureByDefault()).UseSqlServer(text)"))
         );
 
     [Theory]
@@ -257,32 +265,34 @@ public sealed class Spof2003Tests
         const string More =
             "static class Options { public static void Plain(SqlServerDbContextOptionsBuilder sql) => sql.CommandTimeout(30); }";
         return new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003").VerifyAsync(
-            Context(before, More),
-            Context(after, More)
+            CreateContextSource(before, More),
+            CreateContextSource(after, More)
         );
     }
 
     [Fact]
-    public Task The_fix_for_MySql() =>
+    public Task The_fix_enables_retries_for_MySql() =>
         new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003") { Libraries = Pomelo }.VerifyAsync(
-            Context("[|UseMySql|](text!, ServerVersion.Parse(\"8.0\"))"),
-            Context("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySql => mySql.EnableRetryOnFailure())")
+            CreateContextSource("[|UseMySql|](text!, ServerVersion.Parse(\"8.0\"))"),
+            CreateContextSource("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySql => mySql.EnableRetryOnFailure())")
         );
 
-    /// <summary>The strategy refuses the transactions: one place at a time, with a warning, and never everywhere at once.</summary>
+    /// <summary>
+    /// The strategy rejects user-initiated transactions, so the fix shows a warning and does not support Fix All.
+    /// </summary>
     [Fact]
-    public Task Where_the_code_begins_transactions_the_fix_is_guarded()
+    public Task The_fix_is_restricted_if_the_code_begins_transactions()
     {
         const string Transaction =
             "class Billing { public void Pay(OrdersDb db) { using var t = db.Database.BeginTransaction(); db.SaveChanges(); t.Commit(); } }";
         var guarded = new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003")
         {
-            CodeActionEquivalenceKey = FixAllPlaces.OnePlace,
+            CodeActionEquivalenceKey = SpofFixAllProvider.SingleUseEquivalenceKey,
             CodeFixTestBehaviors = Microsoft.CodeAnalysis.Testing.CodeFixTestBehaviors.SkipFixAllCheck,
         };
         return guarded.VerifyAsync(
-            Context("[|UseSqlServer|](text)", Transaction),
-            Context(
+            CreateContextSource("[|UseSqlServer|](text)", Transaction),
+            CreateContextSource(
                 "UseSqlServer(text, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))",
                 Transaction
             )
@@ -294,8 +304,8 @@ public sealed class Spof2003Tests
     [InlineData("[|UseNpgsql|](\"Host=a,b\", npgsql => npgsql.EnableRetryOnFailure())")]
     public Task A_host_list_gets_a_strategy_that_retries_connections(string before) =>
         new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003").VerifyAsync(
-            Context(before),
-            Context(
+            CreateContextSource(before),
+            CreateContextSource(
                 "UseNpgsql(\"Host=a,b\", npgsql => npgsql.ExecutionStrategy(dependencies => new FailoverExecutionStrategy(dependencies)))",
                 """
 
@@ -317,10 +327,10 @@ public sealed class Spof2003Tests
     [InlineData(false, "OrdersDb")]
     [InlineData(true, "DbContext")]
     public Task A_retry_that_another_statement_sets_counts_for_the_same_context(bool isReported, string context) =>
-        Rule()
+        CreateRuleTest()
             .VerifyAsync(
                 isReported,
-                Context(
+                CreateContextSource(
                     "[|UseNpgsql|](text)",
                     $$"""
                     static class Setup

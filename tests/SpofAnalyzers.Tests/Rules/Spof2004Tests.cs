@@ -9,9 +9,9 @@ public sealed class Spof2004Tests
 {
     private const string Retrying = "services.AddDbContext<OrdersDb>(o => o.UseSqlServer(text, s => s.EnableRetryOnFailure()));";
 
-    private static RuleTest Rule() => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2004" };
+    private static RuleTest CreateRuleTest() => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2004" };
 
-    private static string Program(string statements, string body, string more = "") =>
+    private static string CreateProgram(string statements, string body, string more = "") =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             var builder = WebApplication.CreateBuilder(args);
@@ -38,7 +38,8 @@ public sealed class Spof2004Tests
     [InlineData("try { using var t = _db.Database.[|BeginTransaction|](); } catch (DbUpdateException) { throw; }")]
     [InlineData("foreach (var i in new[] { 1 }) { using var t = _db.Database.[|BeginTransaction|](); }")]
     [InlineData("void Begin() { using var t = _db.Database.[|BeginTransaction|](); } Begin();")]
-    public Task A_transaction_of_a_retrying_context_is_reported(string body) => Rule().VerifyAsync(Program(Retrying, body));
+    public Task A_transaction_of_a_retrying_context_is_reported(string body) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(Retrying, body));
 
     [Theory]
     [InlineData("services.AddDbContext<OrdersDb>(o => { o.UseNpgsql(text, n => { n.EnableRetryOnFailure(3); }); });")]
@@ -47,8 +48,8 @@ public sealed class Spof2004Tests
     [InlineData(
         "services.AddDbContextFactory<OrdersDb>(o => o.UseSqlServer(text, s => s.CommandTimeout(30).EnableRetryOnFailure()));"
     )]
-    public Task Whatever_enables_the_retries(string statements) =>
-        Rule().VerifyAsync(Program(statements, "using var t = _db.Database.[|BeginTransaction|]();"));
+    public Task Every_way_to_enable_retries_is_recognized(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements, "using var t = _db.Database.[|BeginTransaction|]();"));
 
     [Theory]
     [InlineData(
@@ -95,7 +96,8 @@ public sealed class Spof2004Tests
         "await Task.Yield();",
         "class Dev(IHostEnvironment env, OrdersDb db) { public void Seed() { if (env.IsDevelopment()) { using var t = db.Database.BeginTransaction(); } } }"
     )]
-    public Task Others_are_not(string body, string more) => Rule().VerifyAsync(Program(Retrying, body, more));
+    public Task Other_transactions_are_not_reported(string body, string more) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(Retrying, body, more));
 
     [Theory]
     [InlineData(
@@ -104,8 +106,8 @@ public sealed class Spof2004Tests
     [InlineData(
         "class Unit(OrdersDb db) { public int Ship() => db.Database.CreateExecutionStrategy().Execute(() => db.SaveChanges()); }"
     )]
-    public Task A_strategy_somewhere_else_does_not_help(string more) =>
-        Rule().VerifyAsync(Program(Retrying, "using var t = _db.Database.[|BeginTransaction|]();", more));
+    public Task An_unrelated_execution_strategy_does_not_suppress_the_diagnostic(string more) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(Retrying, "using var t = _db.Database.[|BeginTransaction|]();", more));
 
     private const string Wrapper = """
         class Resilient(OrdersDb db)
@@ -115,7 +117,9 @@ public sealed class Spof2004Tests
         }
         """;
 
-    /// <summary>What a wrapper is given can be seen where it is called, so it hides no other transaction.</summary>
+    /// <summary>
+    /// The delegate that is passed to a wrapper is visible at the call site, so the wrapper does not hide other transactions.
+    /// </summary>
     [Theory]
     [InlineData(
         "using var t = _db.Database.[|BeginTransaction|]();",
@@ -134,7 +138,7 @@ public sealed class Spof2004Tests
         "class Ship(Resilient r) { public Func<Task> Work = null!; public Task Go() => r.Run(Work); }"
     )]
     public Task A_wrapper_around_the_strategy_is_followed_to_its_callers(string body, string ship) =>
-        Rule().VerifyAsync(Program(Retrying, body, Wrapper + ship));
+        CreateRuleTest().VerifyAsync(CreateProgram(Retrying, body, Wrapper + ship));
 
     [Theory]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlServer(text));")]
@@ -143,27 +147,31 @@ public sealed class Spof2004Tests
     [InlineData(
         "if (builder.Environment.IsDevelopment()) { services.AddDbContext<OrdersDb>(o => o.UseSqlServer(text, s => s.EnableRetryOnFailure())); }"
     )]
-    public Task Without_retries_a_transaction_is_fine(string statements) =>
-        Rule().VerifyAsync(Program(statements, "using var t = _db.Database.BeginTransaction();"));
+    public Task A_transaction_without_retries_is_not_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements, "using var t = _db.Database.BeginTransaction();"));
 
     [Theory]
     [InlineData(Retrying, "", DiagnosticSeverity.Warning)]
     [InlineData("if (args.Length > 0) { " + Retrying + " }", "", DiagnosticSeverity.Info)]
     [InlineData(Retrying, "class StockDb(DbContextOptions<StockDb> o) : DbContext(o);", DiagnosticSeverity.Info)]
-    public async Task It_warns_where_the_only_context_always_retries(string statements, string more, DiagnosticSeverity severity)
+    public async Task The_diagnostic_is_a_warning_if_the_only_context_always_retries(
+        string statements,
+        string more,
+        DiagnosticSeverity severity
+    )
     {
         var found = Assert.Single(
-            await Rule().RunAsync(Program(statements, "using var t = _db.Database.BeginTransaction();", more))
+            await CreateRuleTest().RunAsync(CreateProgram(statements, "using var t = _db.Database.BeginTransaction();", more))
         );
         Assert.Equal(severity, found.Severity);
         Assert.Single(found.AdditionalLocations);
     }
 
     [Fact]
-    public Task A_context_that_configures_itself_counts() =>
-        Rule()
+    public Task A_context_that_configures_itself_is_analyzed() =>
+        CreateRuleTest()
             .VerifyAsync(
-                Program(
+                CreateProgram(
                     "",
                     "await Task.Yield();",
                     """
@@ -176,7 +184,7 @@ public sealed class Spof2004Tests
                 )
             );
 
-    private static string Unit(string import, string method, string more = "") =>
+    private static string CreateSourceFile(string import, string method, string more = "") =>
         $$"""
             {{import}}
             public static class Setup
@@ -197,15 +205,15 @@ public sealed class Spof2004Tests
 
     private const string Import = "using Microsoft.EntityFrameworkCore;";
 
-    private static Task FixAsync(string before, string after, string import = Import, string importAfter = Import) =>
+    private static Task VerifyFixAsync(string before, string after, string import = Import, string importAfter = Import) =>
         new FixTest<DefaultRulesAnalyzer, Spof2004CodeFix>("SPOF2004").VerifyAsync(
-            Unit(import, before),
-            Unit(importAfter, after)
+            CreateSourceFile(import, before),
+            CreateSourceFile(importAfter, after)
         );
 
     [Fact]
-    public Task The_fix_gives_the_transaction_to_the_strategy() =>
-        FixAsync(
+    public Task The_fix_wraps_the_transaction_in_the_execution_strategy() =>
+        VerifyFixAsync(
             """
             public async Task Pay(int id, CancellationToken stop)
                 {
@@ -232,8 +240,8 @@ public sealed class Spof2004Tests
         );
 
     [Fact]
-    public Task The_fix_hands_a_result_on() =>
-        FixAsync(
+    public Task The_fix_preserves_the_return_value() =>
+        VerifyFixAsync(
             """
             public async Task<int> Pay()
                 {
@@ -287,8 +295,8 @@ public sealed class Spof2004Tests
         );
 
     [Fact]
-    public Task The_fix_takes_a_using_block_alone_and_adds_the_import() =>
-        FixAsync(
+    public Task The_fix_wraps_only_the_using_block_and_adds_the_import() =>
+        VerifyFixAsync(
             """
             public void Pay()
                 {
@@ -322,7 +330,7 @@ public sealed class Spof2004Tests
 
     [Fact]
     public Task The_fix_stays_inside_of_a_try_block() =>
-        FixAsync(
+        VerifyFixAsync(
             """
             public void Pay()
                 {
@@ -384,5 +392,5 @@ public sealed class Spof2004Tests
     [InlineData(
         "public Microsoft.EntityFrameworkCore.Storage.IDbContextTransaction Begin() => _db.Database.[|BeginTransaction|]();"
     )]
-    public Task No_fix_where_the_block_cannot_run_twice_or_elsewhere(string code) => FixAsync(code, code);
+    public Task No_fix_is_offered_if_the_block_cannot_be_retried_or_moved(string code) => VerifyFixAsync(code, code);
 }

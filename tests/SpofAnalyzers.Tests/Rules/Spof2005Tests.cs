@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2005Tests
 {
-    private static RuleTest Rule(params (string Path, string Text)[] files) =>
+    private static RuleTest CreateRuleTest(params (string Path, string Text)[] files) =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -14,7 +14,7 @@ public sealed class Spof2005Tests
             AdditionalFiles = files,
         };
 
-    private static string Program(string statements, string more = "") =>
+    private static string CreateProgram(string statements, string more = "") =>
         $$"""
             using LiteDB;
             using Microsoft.Data.Sqlite;
@@ -49,7 +49,8 @@ public sealed class Spof2005Tests
     )]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.[|UseSqlite|](args[0]));")]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.[|UseSqlite|](builder.Configuration.GetConnectionString(\"Orders\")));")]
-    public Task A_database_file_of_a_server_is_reported(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task A_database_file_of_a_server_is_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=:memory:\"));")]
@@ -69,21 +70,24 @@ public sealed class Spof2005Tests
         "if (builder.Environment.IsDevelopment()) { services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\")); }"
     )]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlServer(\"Server=sql01;Database=Orders\"));")]
-    public Task Memory_caches_switches_and_the_unknown_are_not(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task In_memory_cache_conditional_and_unknown_databases_are_not_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("Production", "Server=(localdb)\\\\mssqllocaldb;Database=Orders", DiagnosticSeverity.Warning)]
     [InlineData("Staging", "Server=db;AttachDbFilename=C:\\\\data\\\\Orders.mdf", DiagnosticSeverity.Warning)]
     [InlineData("Development", "Server=(localdb)\\\\mssqllocaldb;Database=Orders", null)]
-    public async Task A_developers_database_in_a_production_file_is_a_warning(
+    public async Task A_development_database_in_production_settings_is_a_warning(
         string environment,
         string text,
         DiagnosticSeverity? severity
     )
     {
-        var found = await Rule(($"appsettings.{environment}.json", $$"""{ "ConnectionStrings": { "Orders": "{{text}}" } }"""))
+        var found = await CreateRuleTest(
+                ($"appsettings.{environment}.json", $$"""{ "ConnectionStrings": { "Orders": "{{text}}" } }""")
+            )
             .RunAsync(
-                Program(
+                CreateProgram(
                     "services.AddDbContext<OrdersDb>(o => o.UseSqlServer(builder.Configuration.GetConnectionString(\"Orders\")));"
                 )
             );
@@ -94,9 +98,9 @@ public sealed class Spof2005Tests
     public async Task The_message_names_the_file_without_its_folder_and_password()
     {
         var found = Assert.Single(
-            await Rule()
+            await CreateRuleTest()
                 .RunAsync(
-                    Program(
+                    CreateProgram(
                         "services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=/home/anna/orders.db;Password=hunter2\"));"
                     )
                 )
@@ -115,22 +119,23 @@ public sealed class Spof2005Tests
     [InlineData(
         "class Store(string kind) { public System.Data.Common.DbConnection Open() => kind == \"pg\" ? new Npgsql.NpgsqlConnection(\"Host=pg\") : new SqliteConnection(\"Data Source=orders.db\"); }"
     )]
-    public Task Tools_and_types_with_several_stores_are_not_judged(string more) => Rule().VerifyAsync(Program("", more));
+    public Task Tools_and_types_with_several_stores_are_not_analyzed(string more) =>
+        CreateRuleTest().VerifyAsync(CreateProgram("", more));
 
     [Fact]
-    public Task Tools_and_samples_are_not_judged() =>
+    public Task Tools_and_samples_are_not_analyzed() =>
         Task.WhenAll(
             new RuleTest
             {
                 Analyzer = new DefaultRulesAnalyzer(),
                 Rule = "SPOF2005",
                 Options = ["spof.application_kind = tool"],
-            }.VerifyAsync(Program("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\"));")),
+            }.VerifyAsync(CreateProgram("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\"));")),
             new RuleTest
             {
                 Analyzer = new DefaultRulesAnalyzer(),
                 Rule = "SPOF2005",
                 AssemblyName = "Shop.Sample",
-            }.VerifyAsync(Program("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\"));"))
+            }.VerifyAsync(CreateProgram("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\"));"))
         );
 }

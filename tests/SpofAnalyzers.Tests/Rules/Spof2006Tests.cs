@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2006Tests
 {
-    private static RuleTest Rule(string assembly = "Shop") =>
+    private static RuleTest CreateRuleTest(string assembly = "Shop") =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -13,7 +13,7 @@ public sealed class Spof2006Tests
             AssemblyName = assembly,
         };
 
-    private static string Program(string statements, string more = "") =>
+    private static string CreateProgram(string statements, string more = "") =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             var builder = WebApplication.CreateBuilder(args);
@@ -42,7 +42,8 @@ public sealed class Spof2006Tests
     [InlineData(
         "var connection = new Microsoft.Data.Sqlite.SqliteConnection(\"Filename=:memory:\"); connection.Open(); services.AddDbContext<OrdersDb>(o => o.[|UseSqlite|](connection));"
     )]
-    public Task A_database_that_always_lives_in_memory_is_reported(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task A_database_that_is_always_in_memory_is_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData(
@@ -73,15 +74,16 @@ public sealed class Spof2006Tests
         "services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=:memory:\")); services.AddSingleton(_ => new Microsoft.Data.SqlClient.SqlConnection(args[0]));"
     )]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlServer(\"Server=sql01\"));")]
-    public Task What_a_flag_or_an_environment_chooses_is_not(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task A_database_selected_by_a_flag_or_environment_is_not_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("services.AddDbContext<OwnDb>();", "[|UseInMemoryDatabase|]")]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlServer(args[0]));", "UseInMemoryDatabase")]
-    public Task A_context_that_configures_itself_counts_where_the_program_uses_it(string statements, string call) =>
-        Rule()
+    public Task A_context_that_configures_itself_is_reported_if_the_program_uses_it(string statements, string call) =>
+        CreateRuleTest()
             .VerifyAsync(
-                Program(
+                CreateProgram(
                     statements,
                     $$"""
                     class OwnDb : DbContext
@@ -97,10 +99,10 @@ public sealed class Spof2006Tests
     [InlineData("if (args.Length == 0) { services.AddStore(); }", false)]
     [InlineData("services.AddStore(); services.AddStore();", false)]
     [InlineData("services.AddCors();", false)]
-    public Task The_only_caller_is_looked_at_too(string statements, bool fires) =>
-        Rule()
+    public Task The_only_caller_is_also_analyzed(string statements, bool fires) =>
+        CreateRuleTest()
             .VerifyAsync(
-                Program(
+                CreateProgram(
                     statements,
                     $$"""
                     static class Registrations
@@ -127,12 +129,14 @@ public sealed class Spof2006Tests
     [InlineData(
         "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) { if (!o.IsConfigured) { o.UseInMemoryDatabase(\"orders\"); } } }"
     )]
-    public Task Code_that_the_host_calls_always_runs(string more) => Rule().VerifyAsync(Program("", more));
+    public Task Code_that_the_host_calls_is_treated_as_unconditional(string more) =>
+        CreateRuleTest().VerifyAsync(CreateProgram("", more));
 
     [Theory]
     [InlineData("Shop.Sample")]
     [InlineData("BlazorDemo")]
     [InlineData("Shop.Tests")]
-    public Task Samples_demos_and_tests_are_not_judged(string assembly) =>
-        Rule(assembly).VerifyAsync(Program("services.AddDbContext<OrdersDb>(o => o.UseInMemoryDatabase(\"orders\"));"));
+    public Task Samples_demos_and_tests_are_not_analyzed(string assembly) =>
+        CreateRuleTest(assembly)
+            .VerifyAsync(CreateProgram("services.AddDbContext<OrdersDb>(o => o.UseInMemoryDatabase(\"orders\"));"));
 }

@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2007Tests
 {
-    private static RuleTest Rule(params (string Path, string Text)[] files) =>
+    private static RuleTest CreateRuleTest(params (string Path, string Text)[] files) =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -15,7 +15,7 @@ public sealed class Spof2007Tests
             AdditionalFiles = files,
         };
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using MongoDB.Driver;
             var builder = WebApplication.CreateBuilder(args);
@@ -51,16 +51,16 @@ public sealed class Spof2007Tests
     [InlineData(
         "var url = new MongoUrl(\"mongodb://mongo01.corp/shop?directConnection=true\"); var client = [|new MongoClient(url)|];"
     )]
-    public Task A_direct_connection_is_reported(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task A_direct_connection_is_reported(string statements) => CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("\"mongodb://mongo01.corp:27017/shop\"")]
     [InlineData("\"mongodb://db.contoso.com\"")]
     [InlineData("\"mongodb://10.1.2.3/?retryWrites=false\"")]
     [InlineData("MongoUrl.Create(\"mongodb://db.contoso.com/?directConnection=false\")")]
-    public async Task One_machine_as_seed_is_a_suggestion(string text)
+    public async Task A_single_seed_host_is_a_suggestion(string text)
     {
-        var found = Assert.Single(await Rule().RunAsync(Program($"var client = new MongoClient({text});")));
+        var found = Assert.Single(await CreateRuleTest().RunAsync(CreateProgram($"var client = new MongoClient({text});")));
         Assert.Equal(DiagnosticSeverity.Info, found.Severity);
         Assert.Contains(
             "single seed host",
@@ -99,19 +99,20 @@ public sealed class Spof2007Tests
     [InlineData(
         "var settings = MongoClientSettings.FromConnectionString(\"mongodb://db.contoso.com\"); settings.ReplicaSetName = \"rs0\"; var client = new MongoClient(settings);"
     )]
-    public Task Sets_seed_lists_and_local_servers_are_not(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task Replica_sets_seed_lists_and_local_servers_are_not_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public async Task A_configured_string_is_judged_where_it_holds_and_shows_no_secret()
+    public async Task A_configured_connection_string_is_analyzed_where_it_applies_without_showing_secrets()
     {
         var found = Assert.Single(
-            await Rule(
+            await CreateRuleTest(
                     (
                         "appsettings.Production.json",
                         """{ "Mongo": "mongodb://anna:hunter2@mongo:27017/?directConnection=true" }"""
                     )
                 )
-                .RunAsync(Program("var client = new MongoClient(builder.Configuration[\"Mongo\"]);"))
+                .RunAsync(CreateProgram("var client = new MongoClient(builder.Configuration[\"Mongo\"]);"))
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.Contains(
@@ -141,15 +142,15 @@ public sealed class Spof2007Tests
         "new MongoClient(new MongoClientSettings { Server = new MongoServerAddress(\"mongo\") })"
     )]
     public Task The_fix_removes_the_direct_connection(string before, string after) =>
-        FixAsync($"var client = {before};", $"var client = {after};");
+        VerifyFixAsync($"var client = {before};", $"var client = {after};");
 
     [Fact]
     public Task The_fix_removes_the_statement() =>
-        FixAsync(
+        VerifyFixAsync(
             "var settings = MongoClientSettings.FromConnectionString(args[0]);\n[|settings.DirectConnection = true|];\nvar client = new MongoClient(settings);",
             "var settings = MongoClientSettings.FromConnectionString(args[0]);\nvar client = new MongoClient(settings);"
         );
 
-    private static Task FixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof2007CodeFix>("SPOF2007").VerifyAsync(Program(before), Program(after));
+    private static Task VerifyFixAsync(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, Spof2007CodeFix>("SPOF2007").VerifyAsync(CreateProgram(before), CreateProgram(after));
 }

@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2008Tests
 {
-    private static RuleTest Rule(params (string Path, string Text)[] files) =>
+    private static RuleTest CreateRuleTest(params (string Path, string Text)[] files) =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -15,7 +15,7 @@ public sealed class Spof2008Tests
             AdditionalFiles = files,
         };
 
-    private static string Program(string statements, string more = "") =>
+    private static string CreateProgram(string statements, string more = "") =>
         $$"""
             using StackExchange.Redis;
             var builder = WebApplication.CreateBuilder(args);
@@ -50,7 +50,8 @@ public sealed class Spof2008Tests
     [InlineData(
         "try { ConnectionMultiplexer.[|Connect|](\"redis:6379\"); } catch (Exception e) { Console.WriteLine(e); throw; }"
     )]
-    public Task A_start_that_needs_Redis_is_reported(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task A_startup_that_requires_Redis_is_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData(
@@ -65,7 +66,8 @@ public sealed class Spof2008Tests
     [InlineData(
         "static class Setup { public static void AddRedis(this IServiceCollection services) => services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.[|Connect|](\"redis:6379\")); }"
     )]
-    public Task Wherever_it_stands(string more) => Rule().VerifyAsync(Program("", more));
+    public Task The_connect_call_is_reported_in_any_location(string more) =>
+        CreateRuleTest().VerifyAsync(CreateProgram("", more));
 
     [Theory]
     [InlineData(
@@ -99,18 +101,19 @@ public sealed class Spof2008Tests
     [InlineData("services.AddScoped(_ => ConnectionMultiplexer.Connect(\"redis:6379\"));")]
     [InlineData("var socket = new System.Net.Sockets.TcpClient(); socket.Connect(\"redis\", 6379);")]
     [InlineData("services.AddStackExchangeRedisCache(o => o.Configuration = \"redis:6379\");")]
-    public Task A_start_that_goes_on_or_that_is_not_known_is_not(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task A_connection_that_is_not_known_to_fail_startup_is_not_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public Task A_configured_endpoint_counts_where_it_holds() =>
-        Rule(
+    public Task A_configured_endpoint_is_analyzed_where_it_applies() =>
+        CreateRuleTest(
                 (
                     "appsettings.Production.json",
                     """{ "ConnectionStrings": { "Redis": "redis:6379", "Later": "redis:6379,abortConnect=false" } }"""
                 )
             )
             .VerifyAsync(
-                Program(
+                CreateProgram(
                     """
                     var now = ConnectionMultiplexer.[|Connect|](builder.Configuration.GetConnectionString("Redis")!);
                     var later = ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString("Later")!);
@@ -119,10 +122,10 @@ public sealed class Spof2008Tests
             );
 
     [Fact]
-    public async Task A_start_that_fails_without_Redis_is_a_warning_without_the_password()
+    public async Task A_startup_that_fails_without_Redis_is_a_warning_that_omits_the_password()
     {
         var found = Assert.Single(
-            await Rule().RunAsync(Program("ConnectionMultiplexer.Connect(\"redis:6379,password=hunter2\");"))
+            await CreateRuleTest().RunAsync(CreateProgram("ConnectionMultiplexer.Connect(\"redis:6379,password=hunter2\");"))
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.DoesNotContain("hunter2", found.ToString(), StringComparison.Ordinal);
@@ -148,31 +151,31 @@ public sealed class Spof2008Tests
         "[|Connect|](\"redis:\" + \"6379\")",
         "Connect(\"redis:\" + \"6379\", options => options.AbortOnConnectFail = false)"
     )]
-    public Task The_fix_connects_later(string before, string after) =>
-        FixAsync($"var redis = ConnectionMultiplexer.{before};", $"var redis = ConnectionMultiplexer.{after};");
+    public Task The_fix_lets_the_client_connect_after_startup(string before, string after) =>
+        VerifyFixAsync($"var redis = ConnectionMultiplexer.{before};", $"var redis = ConnectionMultiplexer.{after};");
 
     [Fact]
-    public Task The_fix_reaches_options_that_a_local_holds() =>
-        FixAsync(
+    public Task The_fix_updates_options_in_a_local_variable() =>
+        VerifyFixAsync(
             "var options = new ConfigurationOptions(); options.EndPoints.Add(\"redis:6379\"); var redis = ConnectionMultiplexer.[|Connect|](options);",
             "var options = new ConfigurationOptions() { AbortOnConnectFail = false }; options.EndPoints.Add(\"redis:6379\"); var redis = ConnectionMultiplexer.Connect(options);"
         );
 
-    private static Task FixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof2008CodeFix>("SPOF2008").VerifyAsync(Program(before), Program(after));
+    private static Task VerifyFixAsync(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, Spof2008CodeFix>("SPOF2008").VerifyAsync(CreateProgram(before), CreateProgram(after));
 
     [Theory]
     [InlineData(true, "localhost:6379")]
     [InlineData(false, "localhost:6379,abortConnect=false")]
-    public async Task The_options_of_a_local_setting_count(bool isWarning, string value)
+    public async Task The_options_in_a_local_setting_are_analyzed(bool isWarning, string value)
     {
-        var found = await Rule(("appsettings.json", $$"""{ "ConnectionStrings": { "Redis": "{{value}}" } }"""))
-            .RunAsync(Program("ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString(\"Redis\")!);"));
+        var found = await CreateRuleTest(("appsettings.json", $$"""{ "ConnectionStrings": { "Redis": "{{value}}" } }"""))
+            .RunAsync(CreateProgram("ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString(\"Redis\")!);"));
         Assert.Equal(isWarning, found.Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Warning));
     }
 
     [Fact]
-    public Task The_fix_leaves_a_setting_that_is_only_the_host()
+    public Task The_fix_does_not_change_a_setting_that_contains_only_the_host()
     {
         const string Address = "$\"{builder.Configuration[\"Host\"]}:6379\"";
         const string Settings = """{ "Host": "redis" }""";
@@ -180,8 +183,8 @@ public sealed class Spof2008Tests
         {
             Files = [("appsettings.json", Settings, Settings)],
         }.VerifyAsync(
-            Program($"ConnectionMultiplexer.[|Connect|]({Address});"),
-            Program($"ConnectionMultiplexer.Connect({Address}, options => options.AbortOnConnectFail = false);")
+            CreateProgram($"ConnectionMultiplexer.[|Connect|]({Address});"),
+            CreateProgram($"ConnectionMultiplexer.Connect({Address}, options => options.AbortOnConnectFail = false);")
         );
     }
 
@@ -193,6 +196,6 @@ public sealed class Spof2008Tests
         return new FixTest<DefaultRulesAnalyzer, Spof2008CodeFix>("SPOF2008")
         {
             Files = [("appsettings.Production.json", Settings, Settings.Replace("6379", "6379,abortConnect=false"))],
-        }.VerifyAsync(Program(Code), Program(Code.Replace("[|Connect|]", "Connect")));
+        }.VerifyAsync(CreateProgram(Code), CreateProgram(Code.Replace("[|Connect|]", "Connect")));
     }
 }

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2009Tests
 {
-    private static RuleTest Rule(params (string Path, string Text)[] files) =>
+    private static RuleTest CreateRuleTest(params (string Path, string Text)[] files) =>
         new()
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -13,7 +13,7 @@ public sealed class Spof2009Tests
             AdditionalFiles = files,
         };
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using StackExchange.Redis;
             var builder = WebApplication.CreateBuilder(args);
@@ -38,7 +38,7 @@ public sealed class Spof2009Tests
         "var options = new ConfigurationOptions(); options.EndPoints.Add([|\"cache.contoso.com\"|], 6379); ConnectionMultiplexer.Connect(options);"
     )]
     [InlineData("ConnectionMultiplexer.[|Connect|](\"tides-2:6379\");")]
-    public Task One_machine_is_reported(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task A_single_Redis_host_is_reported(string statements) => CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("ConnectionMultiplexer.Connect(\"a.contoso.com:6379,b.contoso.com:6379\");")]
@@ -58,15 +58,16 @@ public sealed class Spof2009Tests
     [InlineData("ConnectionMultiplexer.Connect(args[0]);")]
     [InlineData("if (builder.Environment.IsDevelopment()) { ConnectionMultiplexer.Connect(\"cache.contoso.com\"); }")]
     [InlineData("services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration[\"Redis\"]);")]
-    public Task Lists_Sentinel_services_and_the_unknown_are_not(string statements) => Rule().VerifyAsync(Program(statements));
+    public Task Host_lists_Sentinel_managed_services_and_unknown_hosts_are_not_reported(string statements) =>
+        CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public async Task A_configured_endpoint_is_named_with_its_place_and_without_its_password()
+    public async Task A_configured_endpoint_is_shown_with_its_location_and_without_its_password()
     {
         var found = Assert.Single(
-            await Rule(("appsettings.Production.json", """{ "Redis": "cache.contoso.com:6379,password=hunter2" }"""))
+            await CreateRuleTest(("appsettings.Production.json", """{ "Redis": "cache.contoso.com:6379,password=hunter2" }"""))
                 .RunAsync(
-                    Program("services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration[\"Redis\"]);")
+                    CreateProgram("services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration[\"Redis\"]);")
                 )
         );
         var message = found.GetMessage(System.Globalization.CultureInfo.InvariantCulture);
@@ -75,11 +76,11 @@ public sealed class Spof2009Tests
     }
 
     [Fact]
-    public Task Hosts_that_the_owner_allows_are_not_reported() =>
+    public Task Allowed_hosts_are_not_reported() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF2009",
             Options = ["spof.allowed_hosts = cache.contoso.com"],
-        }.VerifyAsync(Program("ConnectionMultiplexer.Connect(\"cache.contoso.com:6379\");"));
+        }.VerifyAsync(CreateProgram("ConnectionMultiplexer.Connect(\"cache.contoso.com:6379\");"));
 }

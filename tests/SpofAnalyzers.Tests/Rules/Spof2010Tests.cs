@@ -28,7 +28,7 @@ public sealed class Spof2010Tests
         """
     );
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using Microsoft.Azure.Cosmos;
             using Microsoft.Azure.Cosmos.Fluent;
@@ -46,7 +46,7 @@ public sealed class Spof2010Tests
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF2010",
             Libraries = [EntityFramework],
-        }.VerifyAsync(Program(statements));
+        }.VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("var options = new CosmosClientOptions { [|LimitToEndpoint = true|] };")]
@@ -69,7 +69,7 @@ public sealed class Spof2010Tests
     [InlineData(
         "if (builder.Environment.IsProduction()) { var options = new CosmosClientOptions { [|LimitToEndpoint = true|] }; }"
     )]
-    public Task A_client_that_stays_with_its_endpoint_is_reported(string statements) => VerifyAsync(statements);
+    public Task A_client_limited_to_one_endpoint_is_reported(string statements) => VerifyAsync(statements);
 
     [Theory]
     [InlineData("var options = new CosmosClientOptions();")]
@@ -98,7 +98,7 @@ public sealed class Spof2010Tests
     [InlineData("builder.Services.AddDbContext<Orders>(o => o.UseCosmos(args[0], \"shop\", c => c.LimitToEndpoint(false)));")]
     [InlineData("builder.Services.AddDbContext<Orders>(o => o.UseCosmos(args[0], \"shop\", c => c.Region(\"x\")));")]
     [InlineData("var own = new Own { LimitToEndpoint = true }; own.WithLimitToEndpoint(true);")]
-    public Task One_that_may_move_and_the_emulator_are_not(string statements) => VerifyAsync(statements);
+    public Task A_client_that_can_fail_over_or_uses_the_emulator_is_not_reported(string statements) => VerifyAsync(statements);
 
     [Theory]
     [InlineData(
@@ -123,7 +123,7 @@ public sealed class Spof2010Tests
     )]
     public Task The_fix_removes_the_setting(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof2010CodeFix>("SPOF2010") { Libraries = [EntityFramework] }.VerifyAsync(
-            Program(before),
-            Program(after)
+            CreateProgram(before),
+            CreateProgram(after)
         );
 }

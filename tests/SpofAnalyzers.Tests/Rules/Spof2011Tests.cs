@@ -131,10 +131,10 @@ public sealed class Spof2011Tests
     [InlineData("var c = await Couchbase.Cluster.[|ConnectAsync|](\"couchbase://cb1.corp\");")]
     [InlineData("var o = new Couchbase.ClusterOptions().[|WithConnectionString|](\"couchbase://10.0.0.9\");")]
     [InlineData("var o = new Couchbase.ClusterOptions { [|ConnectionString = \"couchbase://cb.shop.com:11210\"|] };")]
-    public Task One_node_is_reported(string statement) => VerifyAsync(statement);
+    public Task A_single_node_is_reported(string statement) => VerifyAsync(statement);
 
     [Fact]
-    public Task One_node_that_the_configuration_gives_is_reported_at_the_client() =>
+    public Task A_single_configured_node_is_reported_at_the_client() =>
         VerifyAsync(
             "var c = [|new ElasticsearchClient(new Uri(configuration[\"Search:Url\"]!))|];",
             ("appsettings.json", """{ "Search": { "Url": "https://es01.corp:9200" } }""")
@@ -162,10 +162,10 @@ public sealed class Spof2011Tests
     [InlineData("var c = await Couchbase.Cluster.ConnectAsync(\"couchbase://cb1.corp,cb2.corp\");")]
     [InlineData("var c = await Couchbase.Cluster.ConnectAsync(\"couchbases://cb.shop.com\");")]
     [InlineData("var c = new Microsoft.Data.SqlClient.SqlConnection { ConnectionString = \"Server=sql01.corp\" };")]
-    public Task Others_are_not(string statement) => VerifyAsync(statement);
+    public Task Other_clients_are_not_reported(string statement) => VerifyAsync(statement);
 
     [Fact]
-    public Task An_option_leaves_a_name_out() =>
+    public Task An_option_excludes_a_name() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -174,7 +174,7 @@ public sealed class Spof2011Tests
             Options = ["spof.managed_suffixes = search.shop.com"],
         }.VerifyAsync("""var s = new Elastic.Transport.SingleNodePool(new Uri("https://search.shop.com:9200"));""");
 
-    private static string Pools(string body) =>
+    private static string CreateNodePoolSource(string body) =>
         $$"""
             using System;
             using Elastic.Clients.Elasticsearch;
@@ -185,13 +185,13 @@ public sealed class Spof2011Tests
             }
             """;
 
-    private static Task FixAsync(string before, string after, bool remains = true) =>
+    private static Task VerifyFixAsync(string before, string after, bool remains = true) =>
         new FixTest<DefaultRulesAnalyzer, Spof2011CodeFix>("SPOF2011") { Libraries = Libraries, Remains = remains }.VerifyAsync(
-            Pools(before),
-            Pools(after)
+            CreateNodePoolSource(before),
+            CreateNodePoolSource(after)
         );
 
-    /// <summary>The fix makes room for other nodes and invents none, so the rule still reports what it leaves.</summary>
+    /// <summary>The fix creates a pool that can hold more nodes but adds none, so the rule still reports the result.</summary>
     [Theory]
     [InlineData(
         "public ElasticsearchClientSettings A() => new([|new SingleNodePool(new Uri(\"https://es01.corp:9200\"))|]);",
@@ -205,10 +205,11 @@ public sealed class Spof2011Tests
         "public OpenSearch.Net.IConnectionPool A() => [|new OpenSearch.Net.SingleNodeConnectionPool(new Uri(\"https://os1.corp\"))|]; public NodePool B() => [|new SingleNodePool(new Uri(\"https://es01.corp\"))|];",
         "public OpenSearch.Net.IConnectionPool A() => [|new OpenSearch.Net.StaticConnectionPool(new[] { new Uri(\"https://os1.corp\") })|]; public NodePool B() => [|new StaticNodePool(new[] { new Uri(\"https://es01.corp\") })|];"
     )]
-    public Task The_node_moves_into_a_pool_of_several(string before, string after) => FixAsync(before, after);
+    public Task The_fix_moves_the_node_into_a_multi_node_pool(string before, string after) => VerifyFixAsync(before, after);
 
     [Theory]
     [InlineData("public SingleNodePool A() => [|new SingleNodePool(new Uri(\"https://es01.corp:9200\"))|];")]
     [InlineData("public ElasticsearchClient A() => [|new ElasticsearchClient(new Uri(\"https://es01.corp:9200\"))|];")]
-    public Task No_fix_where_the_code_names_the_pool_or_has_none(string code) => FixAsync(code, code, remains: false);
+    public Task No_fix_is_offered_if_the_code_names_the_pool_or_has_none(string code) =>
+        VerifyFixAsync(code, code, remains: false);
 }

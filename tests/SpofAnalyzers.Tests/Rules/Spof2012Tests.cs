@@ -25,7 +25,7 @@ public sealed class Spof2012Tests
         """
     );
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using Confluent.Kafka.Admin;
             using NATS.Client.JetStream.Models;
@@ -41,7 +41,7 @@ public sealed class Spof2012Tests
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF2012",
             Libraries = [JetStream, Cassandra],
-        }.VerifyAsync(Program(statements));
+        }.VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("var topic = new TopicSpecification { Name = \"orders\", NumPartitions = 3, ReplicationFactor = [|1|] };")]
@@ -61,7 +61,7 @@ public sealed class Spof2012Tests
     [InlineData("var stream = new StreamConfig(\"orders\", new[] { \"orders.*\" }); stream.NumReplicas = [|1|];")]
     [InlineData("var replication = Cassandra.ReplicationStrategies.CreateSimpleStrategyReplicationProperty([|1|]);")]
     [InlineData("builder.Services.AddSingleton(_ => new TopicSpecification { ReplicationFactor = [|1|] });")]
-    public Task A_single_copy_is_reported(string statements) => VerifyAsync(statements);
+    public Task A_single_replica_is_reported(string statements) => VerifyAsync(statements);
 
     [Theory]
     [InlineData("var topic = new TopicSpecification { Name = \"orders\" };")]
@@ -80,7 +80,7 @@ public sealed class Spof2012Tests
     [InlineData("var stream = new StreamConfig(\"orders\", new[] { \"orders.*\" }) { NumReplicas = 3 };")]
     [InlineData("var replication = Cassandra.ReplicationStrategies.CreateSimpleStrategyReplicationProperty(3);")]
     [InlineData("var own = new Own { ReplicationFactor = 1, NumReplicas = 1 };")]
-    public Task Several_copies_and_an_open_number_are_not(string statements) => VerifyAsync(statements);
+    public Task Several_replicas_and_an_unknown_count_are_not_reported(string statements) => VerifyAsync(statements);
 
     [Theory]
     [InlineData(
@@ -95,9 +95,9 @@ public sealed class Spof2012Tests
         "const short Copies = 1; var topic = new TopicSpecification { ReplicationFactor = [|Copies|] };",
         "const short Copies = 1; var topic = new TopicSpecification { ReplicationFactor = [|Copies|] };"
     )]
-    public Task The_fix_asks_for_three(string before, string after) =>
+    public Task The_fix_sets_three_replicas(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof2012CodeFix>("SPOF2012") { Libraries = [JetStream, Cassandra] }.VerifyAsync(
-            Program(before),
-            Program(after)
+            CreateProgram(before),
+            CreateProgram(after)
         );
 }

@@ -49,7 +49,7 @@ public sealed class Spof2013Tests
             """
         );
 
-    private static string Bus(string host) =>
+    private static string CreateBusSource(string host) =>
         "services.AddMassTransit(x => x.UsingRabbitMq((context, bus) => { " + host + " }));";
 
     [Theory]
@@ -66,13 +66,13 @@ public sealed class Spof2013Tests
     [InlineData("services.Configure<AdminClientConfig>(o => [|o.BootstrapServers = \"broker.shop.com:9092\"|]);")]
     [InlineData("var o = new MqttClientOptionsBuilder().[|WithTcpServer|](\"mqtt01.corp\", 1883);")]
     [InlineData("var o = new MqttClientOptionsBuilder().[|WithConnectionUri|](new Uri(\"mqtt://mqtt.shop.com:1883\"));")]
-    public Task One_broker_is_reported(string statement) => VerifyAsync(statement);
+    public Task A_single_broker_is_reported(string statement) => VerifyAsync(statement);
 
     [Theory]
     [InlineData("bus.[|Host|](\"rabbit1.corp\", \"/\", h => h.Username(\"shop\"));")]
     [InlineData("bus.[|Host|](\"rabbitmq://rabbit1.corp/orders\");")]
     [InlineData("bus.[|Host|](new Uri(\"rabbitmq://10.0.0.5/orders\"), h => { h.Username(\"shop\"); });")]
-    public Task One_broker_of_a_bus_is_reported(string host) => VerifyAsync(Bus(host));
+    public Task A_bus_with_a_single_broker_is_reported(string host) => VerifyAsync(CreateBusSource(host));
 
     [Theory]
     [InlineData(
@@ -83,7 +83,7 @@ public sealed class Spof2013Tests
         "var p = new ProducerConfig { [|BootstrapServers = configuration[\"Kafka:Servers\"]|] };",
         """{ "Kafka": { "Servers": "kafka1.corp:9092" } }"""
     )]
-    public Task One_broker_that_the_configuration_gives_is_reported_at_the_client(string statement, string json) =>
+    public Task A_single_configured_broker_is_reported_at_the_client(string statement, string json) =>
         VerifyAsync(statement, ("appsettings.json", json));
 
     [Theory]
@@ -111,7 +111,7 @@ public sealed class Spof2013Tests
     [InlineData("var o = new MqttClientOptionsBuilder().WithTcpServer(\"mosquitto\", 1883);")]
     [InlineData("var o = new MqttClientOptionsBuilder().WithTcpServer(x => { });")]
     [InlineData("var o = new MqttClientOptionsBuilder().WithTcpServer(given);")]
-    public Task Others_are_not(string statement) => VerifyAsync(statement);
+    public Task Other_broker_connections_are_not_reported(string statement) => VerifyAsync(statement);
 
     [Theory]
     [InlineData("bus.Host(\"rabbit\", \"/\", h => h.UseCluster(c => { c.Node(\"rabbit1.corp\"); c.Node(\"rabbit2.corp\"); }));")]
@@ -121,10 +121,10 @@ public sealed class Spof2013Tests
     [InlineData("bus.Host(\"rabbit1.corp\", \"/\", host);")]
     [InlineData("bus.Host(\"rabbitmq\", \"/\", h => h.Username(\"shop\"));")]
     [InlineData("bus.Host(given);")]
-    public Task Other_buses_are_not(string host) => VerifyAsync(Bus(host));
+    public Task Other_buses_are_not_reported(string host) => VerifyAsync(CreateBusSource(host));
 
     [Fact]
-    public Task An_option_leaves_a_connection_out() =>
+    public Task An_option_excludes_a_connection() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),

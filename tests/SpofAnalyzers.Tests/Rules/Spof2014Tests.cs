@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2014Tests
 {
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using RabbitMQ.Client;
             var builder = WebApplication.CreateBuilder(args);
@@ -38,12 +38,12 @@ public sealed class Spof2014Tests
     [InlineData(
         "Use(new ConnectionFactory { [|AutomaticRecoveryEnabled = false|] }); static void Use(ConnectionFactory factory) { }"
     )]
-    public Task Recovery_that_is_switched_off_is_reported(string statements) => Rule.VerifyAsync(Program(statements));
+    public Task Disabled_recovery_is_reported(string statements) => Rule.VerifyAsync(CreateProgram(statements));
 
     [Fact]
     public Task A_consumer_that_keeps_its_connection_is_reported() =>
         Rule.VerifyAsync(
-            Program("builder.Services.AddHostedService<Consumer>();")
+            CreateProgram("builder.Services.AddHostedService<Consumer>();")
                 + """
 
                 class Consumer : BackgroundService
@@ -58,8 +58,8 @@ public sealed class Spof2014Tests
                 """
         );
 
-    private static string Held(string body) =>
-        Program("builder.Services.AddSingleton<Bus>();")
+    private static string CreateSingletonBusProgram(string body) =>
+        CreateProgram("builder.Services.AddSingleton<Bus>();")
         + $$"""
 
             class Bus
@@ -71,9 +71,9 @@ public sealed class Spof2014Tests
             """;
 
     [Fact]
-    public Task A_connection_that_is_tried_for_at_the_start_only_is_reported() =>
+    public Task A_connection_that_is_retried_only_at_startup_is_reported() =>
         Rule.VerifyAsync(
-            Held(
+            CreateSingletonBusProgram(
                     """
                     public async Task<IConnection> OpenAsync()
                     {
@@ -95,12 +95,13 @@ public sealed class Spof2014Tests
     [InlineData(
         "public async Task RunAsync() { while (true) { _connection = await OpenAsync(); await Task.Delay(1000); } } async Task<IConnection> OpenAsync() { while (true) { return await _factory.CreateConnectionAsync(); } }"
     )]
-    public Task A_connection_that_is_opened_again_on_demand_is_not(string body) => Rule.VerifyAsync(Held(body));
+    public Task A_connection_that_is_reopened_on_demand_is_not_reported(string body) =>
+        Rule.VerifyAsync(CreateSingletonBusProgram(body));
 
     [Fact]
-    public Task A_connection_that_another_file_opens_for_each_message_is_not() =>
+    public Task A_connection_that_another_file_opens_for_each_message_is_not_reported() =>
         Rule.VerifyAsync(
-            Program("builder.Services.AddSingleton(_ => new ConnectionFactory { AutomaticRecoveryEnabled = false });"),
+            CreateProgram("builder.Services.AddSingleton(_ => new ConnectionFactory { AutomaticRecoveryEnabled = false });"),
             """
             using RabbitMQ.Client;
             public sealed class Publisher(ConnectionFactory factory)
@@ -115,9 +116,9 @@ public sealed class Spof2014Tests
         );
 
     [Fact]
-    public Task Consumers_that_are_registered_anew_need_no_recovery_of_the_topology() =>
+    public Task Consumers_that_are_registered_again_need_no_topology_recovery() =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 "var factory = new ConnectionFactory { TopologyRecoveryEnabled = false }; var connection = await factory.CreateConnectionAsync(); connection.RecoverySucceededAsync += (_, _) => Task.CompletedTask;"
             )
         );
@@ -148,9 +149,9 @@ public sealed class Spof2014Tests
     [InlineData("var options = new NATS.Client.Core.NatsOpts { MaxReconnectRetry = 10 };")]
     [InlineData("var own = new Own { AutomaticRecoveryEnabled = false, MaxReconnectRetry = 0 };")]
     [InlineData("var factory = new ConnectionFactory(); var on = factory.AutomaticRecoveryEnabled == false;")]
-    public Task Recovery_that_is_on_or_made_by_hand_is_not(string statements) =>
+    public Task Enabled_or_manual_recovery_is_not_reported(string statements) =>
         Rule.VerifyAsync(
-            Program(statements)
+            CreateProgram(statements)
                 + "\nclass Own { public bool AutomaticRecoveryEnabled { get; set; } public int MaxReconnectRetry { get; set; } }"
         );
 
@@ -180,5 +181,8 @@ public sealed class Spof2014Tests
         "var factory = new ConnectionFactory();\nfactory.HostName = args[0];"
     )]
     public Task The_fix_removes_the_setting(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof2014CodeFix>("SPOF2014") { }.VerifyAsync(Program(before), Program(after));
+        new FixTest<DefaultRulesAnalyzer, Spof2014CodeFix>("SPOF2014") { }.VerifyAsync(
+            CreateProgram(before),
+            CreateProgram(after)
+        );
 }

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2015Tests
 {
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using RabbitMQ.Client;
             var builder = WebApplication.CreateBuilder(args);
@@ -17,7 +17,7 @@ public sealed class Spof2015Tests
             """;
 
     private static Task VerifyAsync(string statements) =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2015" }.VerifyAsync(Program(statements));
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2015" }.VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("await channel.[|QueueDeclareAsync|](\"orders\", true, false, false);")]
@@ -64,7 +64,7 @@ public sealed class Spof2015Tests
     [InlineData("await channel.QueueDeclareAsync(\"rpc.reply\", false, false, false);")]
     [InlineData("await channel.QueueDeclareAsync(\"orders\", true, false, false, null, passive: true);")]
     [InlineData("if (builder.Environment.IsDevelopment()) { await channel.QueueDeclareAsync(\"orders\", true, false, false); }")]
-    public Task Replicated_private_and_unknown_ones_are_not(string statements) => VerifyAsync(statements);
+    public Task Replicated_private_and_unknown_queues_are_not_reported(string statements) => VerifyAsync(statements);
 
     [Theory]
     [InlineData(
@@ -80,5 +80,5 @@ public sealed class Spof2015Tests
         "await channel.QueueDeclareAsync(\"orders\", true, false, false, arguments: new Dictionary<string, object?> { [\"x-queue-type\"] = \"quorum\" });"
     )]
     public Task The_fix_declares_a_durable_quorum_queue(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof2015CodeFix>("SPOF2015").VerifyAsync(Program(before), Program(after));
+        new FixTest<DefaultRulesAnalyzer, Spof2015CodeFix>("SPOF2015").VerifyAsync(CreateProgram(before), CreateProgram(after));
 }

@@ -30,7 +30,7 @@ public sealed class Spof2016Tests
     [InlineData("if (!builder.Environment.IsDevelopment()) { var config = new ProducerConfig { Acks = [|Acks.Leader|] }; }")]
     [InlineData("var orders = new ProducerConfig { Acks = [|Acks.Leader|], EnableDeliveryReports = true };")]
     [InlineData("ProducerConfig Orders() => new() { Acks = [|Acks.Leader|] }; Orders();")]
-    public Task A_producer_that_does_not_wait_is_reported(string statements) => VerifyAsync(statements);
+    public Task A_producer_that_does_not_wait_for_acknowledgment_is_reported(string statements) => VerifyAsync(statements);
 
     [Theory]
     [InlineData("var config = new ProducerConfig { BootstrapServers = args[0] };")]
@@ -43,9 +43,9 @@ public sealed class Spof2016Tests
     [InlineData("ProducerConfig Telemetry() => new() { Acks = Acks.None }; Telemetry();")]
     [InlineData("var own = new Own { Acks = Acks.None };")]
     [InlineData("var isNone = new ProducerConfig().Acks == Acks.None;")]
-    public Task One_that_waits_or_whose_messages_may_get_lost_is_not(string statements) => VerifyAsync(statements);
+    public Task A_producer_that_waits_or_tolerates_message_loss_is_not_reported(string statements) => VerifyAsync(statements);
 
     [Fact]
-    public Task The_name_of_the_class_tells_too() =>
+    public Task The_class_name_can_indicate_that_message_loss_is_tolerated() =>
         VerifyAsync("", "class ClickStream { public ProducerConfig Config { get; } = new() { Acks = Acks.None }; }");
 }

@@ -91,5 +91,5 @@ public sealed class Spof2017Tests
     [InlineData("if (builder.Environment.IsDevelopment()) { endpoint.UseTransport(new LearningTransport()); }")]
     [InlineData("builder.Services.AddCap(x => x.UsePostgreSql(args[0]));")]
     [InlineData("new Own().UsingInMemory(); new Own().UseTransport(new LearningTransport());")]
-    public Task A_real_one_a_choice_and_a_bus_beside_it_are_not(string statements) => VerifyAsync(statements);
+    public Task Production_conditional_and_secondary_transports_are_not_reported(string statements) => VerifyAsync(statements);
 }

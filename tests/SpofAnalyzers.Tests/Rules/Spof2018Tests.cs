@@ -33,7 +33,7 @@ public sealed class Spof2018Tests
     [InlineData("var", "cache.[|GetStringAsync|]", "cache.GetStringAsync")]
     [InlineData("string", "redis.[|StringGetAsync|]", "redis.StringGetAsync")]
     public Task The_fix_guards_the_read_and_the_write_and_keeps_the_type(string type, string markedRead, string read) =>
-        FixAsync(
+        VerifyFixAsync(
             $$"""
                     {{type}} name = await {{markedRead}}(id);
                     if (name is not null) { return name; }
@@ -70,7 +70,7 @@ public sealed class Spof2018Tests
                     var name = await cache.[|GetStringAsync|](id) ?? await register.FindAsync(id);
                     await cache.SetStringAsync(id, name);
             """;
-        return FixAsync(Body, Body);
+        return VerifyFixAsync(Body, Body);
     }
 
     [Theory]
@@ -87,10 +87,10 @@ public sealed class Spof2018Tests
     public Task No_fix_is_offered_unless_two_guards_cover_exactly_the_cache(string key, string miss)
     {
         var body = $"var name = await cache.[|GetStringAsync|]({key}); if (name is null) {{ {miss} }}";
-        return FixAsync(body, body);
+        return VerifyFixAsync(body, body);
     }
 
-    private static Task FixAsync(string before, string after)
+    private static Task VerifyFixAsync(string before, string after)
     {
         return new FixTest<DefaultRulesAnalyzer, Spof2018CodeFix>("SPOF2018").VerifyAsync(Program(before), Program(after));
 

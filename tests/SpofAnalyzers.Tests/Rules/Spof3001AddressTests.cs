@@ -21,7 +21,7 @@ public sealed class Spof3001AddressTests
         "try { await http.GetAsync(\"https://api.mapbox.com/a\"); } catch (Exception) { } await http.GetAsync(args[0]);"
     )]
     [InlineData(false, "await http.GetAsync(settings[\"A\"]);")]
-    public Task Each_call_is_judged_by_its_own_address(bool isReported, string calls) =>
+    public Task Each_call_is_analyzed_with_its_own_address(bool isReported, string calls) =>
         new RuleTest
         {
             Analyzer = new FactRulesAnalyzer(),
@@ -38,7 +38,7 @@ public sealed class Spof3001AddressTests
         );
 
     [Fact]
-    public async Task A_client_of_a_layer_is_a_note_because_the_program_may_protect_it()
+    public async Task A_client_in_a_library_layer_is_a_note_because_the_program_may_protect_it()
     {
         var found = Assert.Single(
             await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(

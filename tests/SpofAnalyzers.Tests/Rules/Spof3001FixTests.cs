@@ -12,7 +12,7 @@ public sealed class Spof3001FixTests
 {
     private const string Imports = "using Microsoft.Extensions.Http.Resilience;\n";
 
-    private static string Program(string statements, string call) =>
+    private static string CreateProgram(string statements, string call) =>
         $$"""
             {{Imports}}var builder = WebApplication.CreateBuilder(args);
             {{statements}}
@@ -23,12 +23,15 @@ public sealed class Spof3001FixTests
             """;
 
     private static Task VerifyAsync(string before, string after, string call = "http.PostAsync(\"v1/charges\", null)") =>
-        new FixTest<Spof3001Analyzer, Spof3001CodeFix>("SPOF3001").VerifyAsync(Program(before, call), Program(after, call));
+        new FixTest<Spof3001Analyzer, Spof3001CodeFix>("SPOF3001").VerifyAsync(
+            CreateProgram(before, call),
+            CreateProgram(after, call)
+        );
 
     private const string Unsafe = ".AddStandardResilienceHandler(options => options.Retry.DisableForUnsafeHttpMethods())";
 
     [Fact]
-    public Task The_handler_is_appended_and_leaves_unsafe_methods_alone() =>
+    public Task The_fix_appends_the_handler_without_retries_for_unsafe_methods() =>
         VerifyAsync(
             "builder.Services.[|AddHttpClient<Stripe>|](c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));",
             "builder.Services.AddHttpClient<Stripe>(c => c.BaseAddress = new Uri(\"https://api.stripe.com\"))" + Unsafe + ";"
@@ -51,7 +54,7 @@ public sealed class Spof3001FixTests
     }
 
     [Fact]
-    public Task It_comes_last_in_a_chain_of_several_lines() =>
+    public Task The_handler_is_added_at_the_end_of_a_multiline_chain() =>
         VerifyAsync(
             """
             builder.Services
@@ -67,7 +70,7 @@ public sealed class Spof3001FixTests
         );
 
     [Fact]
-    public Task A_builder_in_a_local_gets_a_statement() =>
+    public Task The_fix_adds_a_statement_for_a_builder_in_a_local() =>
         VerifyAsync(
             "var stripe = builder.Services.[|AddHttpClient<Stripe>|](c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));\nstripe.SetHandlerLifetime(TimeSpan.FromMinutes(3));",
             "var stripe = builder.Services.AddHttpClient<Stripe>(c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));\nstripe"
@@ -76,7 +79,7 @@ public sealed class Spof3001FixTests
         );
 
     [Fact]
-    public Task With_discovery_it_comes_first() =>
+    public Task The_handler_is_added_before_service_discovery() =>
         VerifyAsync(
             "builder.Services.[|AddHttpClient<Stripe>|](c => c.BaseAddress = new Uri(\"https://api.stripe.com\")).AddServiceDiscovery();",
             "var client = builder.Services.AddHttpClient<Stripe>(c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));\nclient"
@@ -91,7 +94,7 @@ public sealed class Spof3001FixTests
     [InlineData(
         "IHttpClientBuilder Add() => builder.Services.[|AddHttpClient<Stripe>|](c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));\nAdd();"
     )]
-    public Task Nothing_is_offered_where_the_result_is_used(string statements) => VerifyAsync(statements, statements);
+    public Task No_fix_is_offered_where_the_result_is_used(string statements) => VerifyAsync(statements, statements);
 
     [Fact]
     public async Task The_import_is_added_where_it_is_missing()
@@ -105,7 +108,7 @@ public sealed class Spof3001FixTests
     }
 
     [Fact]
-    public async Task Without_the_package_the_fix_says_which_one_is_missing()
+    public async Task The_fix_names_the_required_package_if_it_is_missing()
     {
         using var workspace = new AdhocWorkspace();
         var project = workspace

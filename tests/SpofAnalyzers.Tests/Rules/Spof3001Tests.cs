@@ -17,24 +17,24 @@ public sealed class Spof3001Tests
 
     private static RuleTest Rule { get; } = new() { Analyzer = new Spof3001Analyzer() };
 
-    private static Task Fires(params string[] sources) => Rule.VerifyAsync(sources);
+    private static Task VerifyReportedAsync(params string[] sources) => Rule.VerifyAsync(sources);
 
-    private static async Task Silent(params string[] sources)
+    private static async Task VerifyNotReportedAsync(params string[] sources)
     {
         Assert.DoesNotContain(sources, s => s.Contains("[|", StringComparison.Ordinal));
         await Rule.VerifyAsync(sources);
     }
 
-    private static string Program(string statements) => "var builder = WebApplication.CreateBuilder(args);\n" + statements;
+    private static string CreateProgram(string statements) => "var builder = WebApplication.CreateBuilder(args);\n" + statements;
 
     private const string Unused = """
         class Adyen(HttpClient http) { public async Task Charge() => await http.PostAsync("v1/payments", null); }
         """;
 
     [Fact]
-    public Task A_typed_client_that_nothing_in_the_program_asks_for() =>
-        Silent(
-            Program(
+    public Task An_unused_typed_client_is_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<Adyen>(c => c.BaseAddress = new Uri("https://api.adyen.com/"));
                 """
@@ -45,7 +45,7 @@ public sealed class Spof3001Tests
     [Theory]
     [InlineData("[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"Shop.Web\")]", "internal")]
     [InlineData("", "public")]
-    public Task A_typed_client_of_a_library_that_another_assembly_may_ask_for(string attribute, string visibility) =>
+    public Task A_typed_client_of_a_library_that_another_assembly_may_use_is_reported(string attribute, string visibility) =>
         (
             new RuleTest
             {
@@ -65,9 +65,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Two_typed_clients_of_which_one_stands_in_for_the_other() =>
-        Silent(
-            Program(
+    public Task A_typed_client_and_its_fallback_client_are_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 builder.Services.AddHttpClient<AdyenGateway>(c => c.BaseAddress = new Uri("https://api.adyen.com/"));
@@ -84,8 +84,8 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Two_providers_in_one_method() =>
-        Silent(
+    public Task Two_alternative_providers_in_one_method_are_not_reported() =>
+        VerifyNotReportedAsync(
             """
             class Program { static void Main() { } }
             class Checkout
@@ -101,9 +101,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task The_second_provider_where_it_is_also_called_on_its_own() =>
-        Fires(
-            Program(
+    public Task A_fallback_provider_that_is_also_called_directly_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 builder.Services.[|AddHttpClient<AdyenGateway>|](c => c.BaseAddress = new Uri("https://api.adyen.com/"));
@@ -121,9 +121,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Typed_client_of_a_known_third_party() =>
-        Fires(
-            Program(
+    public Task A_typed_client_of_a_known_third_party_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.[|AddHttpClient<IGateway, StripeGateway>|](c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 """
@@ -132,9 +132,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Named_client_used_through_the_factory() =>
-        Fires(
-            Program(
+    public Task A_named_client_used_through_the_factory_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.[|AddHttpClient|]("payments", (services, c) => { c.BaseAddress = new Uri("https://api.stripe.com/"); });
                 var app = builder.Build();
@@ -144,8 +144,8 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Static_client_with_an_absolute_address() =>
-        Fires(
+    public Task A_static_client_with_an_absolute_address_is_reported() =>
+        VerifyReportedAsync(
             """
             class Program { static void Main() { } }
             class Captcha
@@ -157,9 +157,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Unnamed_client_of_the_factory() =>
-        Fires(
-            Program("builder.Services.AddHttpClient();"),
+    public Task An_unnamed_factory_client_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram("builder.Services.AddHttpClient();"),
             """
             class Captcha(IHttpClientFactory factory)
             {
@@ -169,9 +169,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Refit_client() =>
-        Fires(
-            Program(
+    public Task A_Refit_client_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.[|AddRefitClient<ICharges>|]().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com"));
                 """
@@ -184,8 +184,8 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Refit_without_the_factory() =>
-        Fires(
+    public Task A_Refit_client_without_the_factory_is_reported() =>
+        VerifyReportedAsync(
             """
             using Refit;
             class Program { static void Main() { } }
@@ -199,9 +199,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Brand_in_the_configuration_key() =>
-        Fires(
-            Program(
+    public Task A_vendor_name_in_the_configuration_key_identifies_a_third_party() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.[|AddHttpClient<IGateway, PaymentGateway>|](c => c.BaseAddress = new Uri(builder.Configuration["Stripe:BaseUrl"]!));
                 """
@@ -210,9 +210,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Brand_in_the_client_name() =>
-        Fires(
-            Program(
+    public Task A_vendor_name_in_the_client_name_identifies_a_third_party() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 var url = Environment.GetCommandLineArgs()[1];
                 builder.Services.[|AddHttpClient|]("stripe", c => c.BaseAddress = new Uri(url));
@@ -228,7 +228,7 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Known_host_in_the_settings() =>
+    public Task A_known_host_in_the_settings_identifies_a_third_party() =>
         (
             new RuleTest
             {
@@ -236,7 +236,7 @@ public sealed class Spof3001Tests
                 AdditionalFiles = [("appsettings.json", """{ "Payments": { "Url": "https://api.stripe.com" } }""")],
             }
         ).VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 builder.Services.[|AddHttpClient<IGateway, StripeGateway>|]("pay", c => c.BaseAddress = new Uri(builder.Configuration["Payments:Url"]!));
                 """
@@ -245,9 +245,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Registration_inside_an_extension_of_this_code() =>
-        Fires(
-            Program("builder.Services.AddPayments();"),
+    public Task A_registration_in_an_extension_method_in_source_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram("builder.Services.AddPayments();"),
             Gateway,
             """
             static class Registrations
@@ -262,9 +262,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Only_the_bare_one_of_two_clients_in_a_method() =>
-        Fires(
-            Program(
+    public Task Only_the_unprotected_one_of_two_clients_in_a_method_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient("a", c => c.BaseAddress = new Uri("https://api.stripe.com/")).AddStandardResilienceHandler();
                 builder.Services.[|AddHttpClient|]("b", c => c.BaseAddress = new Uri("https://api.stripe.com/"));
@@ -284,9 +284,9 @@ public sealed class Spof3001Tests
     [InlineData("AddResilienceHandler(\"none\", b => { })")]
     [InlineData("AddServiceDiscovery()")]
     [InlineData("SetHandlerLifetime(TimeSpan.FromMinutes(5))")]
-    public Task Members_that_do_nothing(string member) =>
-        Fires(
-            Program(
+    public Task A_client_with_only_no_op_resilience_calls_is_reported(string member) =>
+        VerifyReportedAsync(
+            CreateProgram(
                 $"""
                 builder.Services.[|AddHttpClient<StripeGateway>|](c => c.BaseAddress = new Uri("https://api.stripe.com/")).{member};
                 """
@@ -295,9 +295,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Defaults_that_only_discover() =>
-        Fires(
-            Program(
+    public Task A_client_whose_defaults_only_add_service_discovery_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery());
                 builder.Services.[|AddHttpClient<StripeGateway>|](c => c.BaseAddress = new Uri("https://api.stripe.com/"));
@@ -307,9 +307,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Defaults_taken_away_again() =>
-        Fires(
-            Program(
+    public Task A_client_that_removes_the_default_handlers_is_reported() =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 #pragma warning disable EXTEXP0001
                 builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
@@ -324,9 +324,9 @@ public sealed class Spof3001Tests
     [InlineData("catch (HttpRequestException e) { throw new InvalidOperationException(\"charge\", e); }")]
     [InlineData("catch (System.Text.Json.JsonException) { }")]
     [InlineData("catch (HttpRequestException e) when (e.StatusCode == System.Net.HttpStatusCode.NotFound) { }")]
-    public Task Handlers_that_are_no_substitute(string handler) =>
-        Fires(
-            Program(
+    public Task A_call_whose_handler_is_not_a_fallback_is_reported(string handler) =>
+        VerifyReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.[|AddHttpClient<StripeGateway>|](c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 """
@@ -345,10 +345,10 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public async Task A_public_host_that_no_table_lists_is_a_warning_too()
+    public async Task An_unlisted_public_host_is_also_a_warning()
     {
         var found = await Rule.RunAsync(
-            Program(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.warehouse-partner.de/"));
                 """
@@ -359,11 +359,11 @@ public sealed class Spof3001Tests
     }
 
     [Fact]
-    public async Task The_finding_says_what_depends_on_what()
+    public async Task The_diagnostic_names_the_dependent_and_the_dependency()
     {
         var found = Assert.Single(
             await Rule.RunAsync(
-                Program(
+                CreateProgram(
                     """
                     builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                     """
@@ -388,17 +388,17 @@ public sealed class Spof3001Tests
                 found.Properties["readsOnly"]
             )
         );
-        Assert.Equal("http.PostAsync(\"v1/charges\", null)", Text(Assert.Single(found.AdditionalLocations)));
+        Assert.Equal("http.PostAsync(\"v1/charges\", null)", GetSourceText(Assert.Single(found.AdditionalLocations)));
     }
 
     [Fact]
-    public Task Third_parties_of_the_options_are_known() =>
+    public Task Third_parties_listed_in_the_options_are_recognized() =>
         new RuleTest
         {
             Analyzer = new Spof3001Analyzer(),
             Options = ["spof.third_party_hosts = warehouse-partner.de=logistics"],
         }.VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 builder.Services.[|AddHttpClient<StripeGateway>|](c => c.BaseAddress = new Uri("https://api.warehouse-partner.de/"));
                 """
@@ -417,9 +417,9 @@ public sealed class Spof3001Tests
     [InlineData("https://api.example.com")]
     [InlineData("https://o1.ingest.sentry.io")]
     [InlineData("https://shop.blob.core.windows.net")]
-    public Task Hosts_that_are_no_third_party(string address) =>
-        Silent(
-            Program(
+    public Task Hosts_that_are_not_third_parties_are_not_reported(string address) =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 $"""
                 builder.Services.AddHttpClient<PaymentGateway>(c => c.BaseAddress = new Uri("{address}"));
                 """
@@ -435,9 +435,9 @@ public sealed class Spof3001Tests
     [InlineData("AddTransientHttpErrorPolicy(p => p.RetryAsync(2))")]
     [InlineData("AddHttpMessageHandler<Again>()")]
     [InlineData("AddOurs()")]
-    public Task Clients_with_resilience_in_their_chain(string member) =>
-        Silent(
-            Program(
+    public Task Clients_with_resilience_in_their_chain_are_not_reported(string member) =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 $"""builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/")).{member};"""
             ),
             "global using Polly;",
@@ -460,9 +460,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Chain_split_over_statements() =>
-        Silent(
-            Program(
+    public Task A_chain_split_across_statements_is_recognized() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 IHttpClientBuilder stripe;
                 stripe = builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
@@ -475,9 +475,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Same_name_registered_again_with_resilience() =>
-        Silent(
-            Program(
+    public Task A_client_registered_again_with_resilience_is_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 builder.Services.AddHttpClient("stripe").AddStandardResilienceHandler();
@@ -493,9 +493,9 @@ public sealed class Spof3001Tests
         "",
         "builder.Services.ConfigureHttpClientDefaults(http => { http.AddStandardResilienceHandler(); http.AddServiceDiscovery(); });"
     )]
-    public Task Defaults_before_and_after_the_registration(string before, string after) =>
-        Silent(
-            Program(
+    public Task Defaults_apply_before_and_after_the_registration(string before, string after) =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 $"""
                 {before}
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
@@ -506,9 +506,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Defaults_in_another_file() =>
-        Silent(
-            Program(
+    public Task Defaults_in_another_file_apply() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.AddServiceDefaults();
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
@@ -528,14 +528,14 @@ public sealed class Spof3001Tests
     [Theory]
     [InlineData("AddServiceDefaults")]
     [InlineData("AddShopResilience")]
-    public Task Set_up_method_of_another_assembly(string method) =>
+    public Task A_setup_method_in_another_assembly_may_add_resilience(string method) =>
         new RuleTest
         {
             Analyzer = new Spof3001Analyzer(),
             References =
             [
                 .. ReferenceBag.All,
-                ClientCode.Library(
+                ClientCode.CompileLibrary(
                     "Shop.Defaults",
                     $$"""
                     namespace Shop.Defaults;
@@ -546,7 +546,7 @@ public sealed class Spof3001Tests
         }.VerifyAsync(
             RuleTest.Usings,
             "using Shop.Defaults;\n"
-                + Program(
+                + CreateProgram(
                     $"""
                     builder.{method}();
                     builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
@@ -556,9 +556,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Wrappers_listed_in_the_options() =>
+    public Task Wrappers_listed_in_the_options_count_as_resilience() =>
         new RuleTest { Analyzer = new Spof3001Analyzer(), Options = ["spof.resilience_methods = AddHardening"] }.VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 builder.Services.AddHardening();
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
@@ -585,9 +585,9 @@ public sealed class Spof3001Tests
         "public async Task Charge() { try { await Send(); } catch (Exception) { queue.Enqueue(1); } } private async Task Send() { await http.PostAsync(\"v1/charges\", null); }"
     )]
     [InlineData("public void Charge() { _ = http.PostAsync(\"v1/charges\", null); }")]
-    public Task Calls_that_are_protected(string method) =>
-        Silent(
-            Program(
+    public Task Protected_calls_are_not_reported(string method) =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 """
@@ -604,9 +604,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task A_caller_behind_an_interface_that_goes_on_without_it() =>
-        Silent(
-            Program(
+    public Task A_call_whose_caller_handles_the_failure_through_an_interface_is_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<IGateway, StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 """
@@ -621,8 +621,8 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task A_second_provider_behind_the_first() =>
-        Silent(
+    public Task A_provider_with_a_fallback_provider_is_not_reported() =>
+        VerifyNotReportedAsync(
             """
             class Program { static void Main() { } }
             class Rates
@@ -640,7 +640,7 @@ public sealed class Spof3001Tests
     [Theory]
     [InlineData("http://localhost:12111", "https://payments.shop.com")]
     [InlineData("https://api.stripe.com", "http://payments")]
-    public Task The_settings_of_production_decide(string everywhere, string production) =>
+    public Task Production_settings_determine_the_result(string everywhere, string production) =>
         new RuleTest
         {
             Analyzer = new Spof3001Analyzer(),
@@ -650,7 +650,7 @@ public sealed class Spof3001Tests
                 ("appsettings.Production.json", $$"""{ "Stripe": { "Url": "{{production}}" } }"""),
             ],
         }.VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri(builder.Configuration["Stripe:Url"]!));
                 """
@@ -659,9 +659,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task A_client_that_is_never_called_here() =>
-        Silent(
-            Program(
+    public Task A_client_that_is_never_called_in_the_project_is_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com/"));
                 """
@@ -669,12 +669,13 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task AddHttpClient_alone() => Silent(Program("builder.Services.AddHttpClient();"));
+    public Task AddHttpClient_alone_is_not_reported() =>
+        VerifyNotReportedAsync(CreateProgram("builder.Services.AddHttpClient();"));
 
     [Fact]
-    public Task An_address_that_nobody_knows() =>
-        Silent(
-            Program(
+    public Task An_unknown_address_is_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<PaymentGateway>(c => c.BaseAddress = new Uri(builder.Configuration["Payments:Url"]!));
                 """
@@ -683,8 +684,8 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task An_address_that_the_user_supplies() =>
-        Silent(
+    public Task A_user_supplied_address_is_not_reported() =>
+        VerifyNotReportedAsync(
             """
             class Program { static void Main() { } }
             class Webhooks { static readonly HttpClient Http = new(); public async Task Send(string url) => await Http.PostAsync(url, null); }
@@ -692,9 +693,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Words_that_only_contain_a_brand() =>
-        Silent(
-            Program(
+    public Task Words_that_only_contain_a_vendor_name_are_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 builder.Services.AddHttpClient<PinstripeGateway>(c => c.BaseAddress = new Uri(builder.Configuration["Slacker:Url"]!));
                 """
@@ -703,9 +704,9 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Development_only() =>
-        Silent(
-            Program(
+    public Task Development_only_code_is_not_reported() =>
+        VerifyNotReportedAsync(
+            CreateProgram(
                 """
                 if (builder.Environment.IsDevelopment())
                 {
@@ -717,7 +718,7 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+    public Task A_packable_library_is_not_analyzed() =>
         new RuleTest
         {
             Analyzer = new Spof3001Analyzer(),
@@ -730,17 +731,17 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Test_projects() =>
+    public Task Test_projects_are_not_analyzed() =>
         new RuleTest { Analyzer = new Spof3001Analyzer(), Options = ["build_property.IsTestProject = true"] }.VerifyAsync(
-            Program(
+            CreateProgram(
                 """builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri("https://api.stripe.com/"));"""
             ),
             Gateway
         );
 
     [Fact]
-    public Task Generated_files() =>
-        Silent(
+    public Task Generated_files_are_not_analyzed() =>
+        VerifyNotReportedAsync(
             """
             // <auto-generated/>
             class Program { static void Main() { } }
@@ -749,7 +750,7 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task Methods_of_the_same_name_without_the_library() =>
+    public Task Methods_with_the_same_name_outside_the_library_are_not_reported() =>
         new RuleTest { Analyzer = new Spof3001Analyzer(), References = ReferenceBag.FrameworkOnly }.VerifyAsync(
             """
             class Program
@@ -761,5 +762,5 @@ public sealed class Spof3001Tests
             """
         );
 
-    private static string Text(Location location) => location.SourceTree!.GetText().ToString(location.SourceSpan);
+    private static string GetSourceText(Location location) => location.SourceTree!.GetText().ToString(location.SourceSpan);
 }

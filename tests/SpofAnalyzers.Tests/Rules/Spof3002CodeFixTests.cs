@@ -26,7 +26,7 @@ public sealed class Spof3002CodeFixTests
         );
 
     [Fact]
-    public Task A_bare_client_gets_the_handler_and_the_fallback_as_a_second_action() =>
+    public Task An_unprotected_client_gets_the_handler_and_the_fallback_as_a_second_action() =>
         new FixTest<Spof3001Analyzer, Spof3001CodeFix>("SPOF3001")
         {
             CodeActionIndex = 1,

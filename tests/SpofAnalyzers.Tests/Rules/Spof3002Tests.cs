@@ -15,7 +15,7 @@ public sealed class Spof3002Tests
 
     private const string Call = "await http.PostAsync(\"v1/charges\", null);";
 
-    private static Task Client(string name, string url, string chain, string call = Call, string more = "") =>
+    private static Task VerifyClientAsync(string name, string url, string chain, string call = Call, string more = "") =>
         VerifyAsync(
             $"builder.Services.{name}(c => c.BaseAddress = new Uri(\"{url}\")){chain};{more}",
             $$"""
@@ -48,13 +48,13 @@ public sealed class Spof3002Tests
         ".AddStandardResilienceHandler(o => o.Retry.MaxRetryAttempts = 5)"
     )]
     public Task A_critical_client_with_retries_alone_is_reported(string name, string url, string chain) =>
-        Client(name, url, chain);
+        VerifyClientAsync(name, url, chain);
 
     [Theory]
     [InlineData("try { await http.PostAsync(\"v1/charges\", null); } catch (HttpRequestException) { throw; }")]
     [InlineData("try { await http.PostAsync(\"v1/charges\", null); } finally { Console.WriteLine(); }")]
-    public Task A_handler_that_hands_the_failure_on_is_no_fallback(string call) =>
-        Client("[|AddHttpClient<Gateway>|]", "https://api.stripe.com", ".AddStandardResilienceHandler()", call);
+    public Task A_handler_that_propagates_the_failure_is_not_a_fallback(string call) =>
+        VerifyClientAsync("[|AddHttpClient<Gateway>|]", "https://api.stripe.com", ".AddStandardResilienceHandler()", call);
 
     [Theory]
     [InlineData("AddHttpClient<Gateway>", "https://api.stripe.com", "")]
@@ -72,19 +72,20 @@ public sealed class Spof3002Tests
         ".AddStandardHedgingHandler(r => r.ConfigureOrderedGroups(builder.Configuration.GetSection(\"Routes\")))"
     )]
     [InlineData("AddHttpClient<Gateway>", "https://api.weather.gov", ".AddStandardResilienceHandler()")]
-    public Task A_fallback_or_another_destination_is_not(string name, string url, string chain) => Client(name, url, chain);
+    public Task A_client_with_a_fallback_or_another_destination_is_not_reported(string name, string url, string chain) =>
+        VerifyClientAsync(name, url, chain);
 
     [Theory]
     [InlineData(
         "try { await http.PostAsync(\"v1/charges\", null); } catch (Exception e) when (e is HttpRequestException or ExecutionRejectedException) { Console.WriteLine(\"later\"); }"
     )]
     [InlineData("_ = http.PostAsync(\"v1/charges\", null);")]
-    public Task A_call_with_a_substitute_is_not(string call) =>
-        Client("AddHttpClient<Gateway>", "https://api.stripe.com", ".AddStandardResilienceHandler()", call);
+    public Task A_call_with_a_fallback_is_not_reported(string call) =>
+        VerifyClientAsync("AddHttpClient<Gateway>", "https://api.stripe.com", ".AddStandardResilienceHandler()", call);
 
     [Fact]
-    public Task A_second_provider_behind_the_same_interface_is_seen() =>
-        Client(
+    public Task A_second_provider_behind_the_same_interface_is_recognized() =>
+        VerifyClientAsync(
             "AddHttpClient<IGateway, Gateway>",
             "https://api.stripe.com",
             ".AddStandardResilienceHandler()",
@@ -93,7 +94,7 @@ public sealed class Spof3002Tests
         );
 
     [Fact]
-    public Task Development_only_code_is_not() =>
+    public Task Development_only_code_is_not_reported() =>
         VerifyAsync(
             """
             if (builder.Environment.IsDevelopment()) { builder.Services.AddHttpClient<Gateway>(c => c.BaseAddress = new Uri("https://api.stripe.com")).AddStandardResilienceHandler(); }
@@ -109,6 +110,6 @@ public sealed class Spof3002Tests
     )]
     [InlineData(".AddStandardResilienceHandler()", "catch (Exception) { }")]
     [InlineData(".AddTransientHttpErrorPolicy(p => p.RetryAsync(2))", "catch (HttpRequestException) { }")]
-    public Task A_handler_must_take_what_the_pipeline_throws(string chain, string handlers) =>
-        Client("AddHttpClient<Gateway>", "https://api.mapbox.com", chain, $"try {{ {Call} }} {handlers}");
+    public Task A_handler_must_catch_the_exception_that_the_pipeline_throws(string chain, string handlers) =>
+        VerifyClientAsync("AddHttpClient<Gateway>", "https://api.mapbox.com", chain, $"try {{ {Call} }} {handlers}");
 }

@@ -9,17 +9,17 @@ public sealed class Spof3003Tests
     private const string Usings =
         "using Polly; using Polly.Extensions.Http; using Polly.Retry; using Polly.Simmy; using Microsoft.Extensions.Http.Resilience;\n";
 
-    private static string Program(string statements, string types = "") =>
+    private static string CreateProgram(string statements, string types = "") =>
         Usings + "var builder = WebApplication.CreateBuilder(args);\n" + statements + "\n" + types;
 
     private static Task VerifyAsync(string program) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3003" }.VerifyAsync(program);
 
-    private static Task Chain(string link, string types = "") =>
-        VerifyAsync(Program($"builder.Services.AddHttpClient(\"stock\").{link};", types));
+    private static Task VerifyChainAsync(string link, string types = "") =>
+        VerifyAsync(CreateProgram($"builder.Services.AddHttpClient(\"stock\").{link};", types));
 
-    private static Task Member(string members) =>
-        VerifyAsync(Program("builder.Build().Run();", "class Stock { " + members + " }"));
+    private static Task VerifyMembersAsync(string members) =>
+        VerifyAsync(CreateProgram("builder.Build().Run();", "class Stock { " + members + " }"));
 
     [Theory]
     [InlineData("[|AddPolicyHandler|](Policy.NoOpAsync<HttpResponseMessage>())")]
@@ -34,7 +34,7 @@ public sealed class Spof3003Tests
         "[|AddResilienceHandler|](\"own\", pipeline => pipeline.AddRetry(new HttpRetryStrategyOptions { MaxRetryAttempts = 0 }))"
     )]
     public Task A_handler_that_adds_nothing_is_reported(string link) =>
-        Chain(
+        VerifyChainAsync(
             link,
             """
             static class Policies
@@ -46,10 +46,10 @@ public sealed class Spof3003Tests
         );
 
     [Fact]
-    public Task An_empty_pipeline_of_the_container_is_reported() =>
-        VerifyAsync(Program("builder.Services.[|AddResiliencePipeline|](\"stock\", pipeline => { });"));
+    public Task An_empty_registered_pipeline_is_reported() =>
+        VerifyAsync(CreateProgram("builder.Services.[|AddResiliencePipeline|](\"stock\", pipeline => { });"));
 
-    /// <summary>Such a policy sees a task that has not failed yet.</summary>
+    /// <summary>Such a policy only sees a task that has not failed yet.</summary>
     [Theory]
     [InlineData(
         "public void Load(HttpClient http) => Policy.Handle<Exception>().Retry(3).[|Execute|](async () => await http.GetStringAsync(\"a\"));"
@@ -69,7 +69,7 @@ public sealed class Spof3003Tests
     [InlineData(
         "public Task<string> Run(Jobs jobs) => jobs.Execute(() => Task.FromResult(\"a\")); public class Jobs { public T Execute<T>(Func<T> job) => job(); }"
     )]
-    public Task A_policy_that_waits_for_no_task_is_reported(string members) => Member(members);
+    public Task A_policy_that_does_not_await_its_task_is_reported(string members) => VerifyMembersAsync(members);
 
     [Theory]
     [InlineData(
@@ -79,7 +79,7 @@ public sealed class Spof3003Tests
     [InlineData(
         "private readonly IAsyncPolicy _retry; public Stock() => _retry = Policy.Handle<Exception>().[|WaitAndRetryAsync|](3, n => TimeSpan.FromSeconds(n));"
     )]
-    public Task A_policy_that_nothing_executes_is_reported(string members) => Member(members);
+    public Task A_policy_that_nothing_executes_is_reported(string members) => VerifyMembersAsync(members);
 
     [Theory]
     [InlineData("AddPolicyHandler(HttpPolicyExtensions.HandleTransientHttpError().RetryAsync(2))")]
@@ -95,8 +95,8 @@ public sealed class Spof3003Tests
     )]
     [InlineData("AddResilienceHandler(\"own\", Policies.Configure)")]
     [InlineData("AddStandardResilienceHandler()")]
-    public Task A_handler_that_adds_something_or_cannot_be_read_is_not(string link) =>
-        Chain(
+    public Task A_handler_that_adds_a_strategy_or_cannot_be_analyzed_is_not_reported(string link) =>
+        VerifyChainAsync(
             link,
             """
             static class Policies
@@ -114,9 +114,9 @@ public sealed class Spof3003Tests
         );
 
     [Fact]
-    public Task Development_only_code_is_not() =>
+    public Task Development_only_code_is_not_reported() =>
         VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 if (builder.Environment.IsDevelopment())
                 {
@@ -132,21 +132,21 @@ public sealed class Spof3003Tests
     )]
     [InlineData("public readonly AsyncRetryPolicy Retry = Policy.Handle<HttpRequestException>().RetryAsync(3);")]
     [InlineData("private static AsyncRetryPolicy Make() => Policy.Handle<HttpRequestException>().RetryAsync(3);")]
-    public Task A_policy_that_is_executed_or_may_be_is_not(string members) => Member(members);
+    public Task A_policy_that_is_or_may_be_executed_is_not_reported(string members) => VerifyMembersAsync(members);
 
     [Theory]
     [InlineData("[|AddPolicyHandler|](Policy.NoOpAsync<HttpResponseMessage>())")]
     [InlineData("[|AddResilienceHandler|](\"own\", pipeline => { })")]
     public Task The_fix_adds_the_standard_handler(string before) =>
         new FixTest<DefaultRulesAnalyzer, Spof3003CodeFix>("SPOF3003").VerifyAsync(
-            Program($"builder.Services.AddHttpClient(\"stock\").{before};"),
-            Program(
+            CreateProgram($"builder.Services.AddHttpClient(\"stock\").{before};"),
+            CreateProgram(
                 "builder.Services.AddHttpClient(\"stock\").AddStandardResilienceHandler(options => options.Retry.DisableForUnsafeHttpMethods());"
             )
         );
 
     [Fact]
-    public Task The_fix_imports_what_it_needs()
+    public Task The_fix_adds_the_required_imports()
     {
         const string rest = "var builder = WebApplication.CreateBuilder(args);\nbuilder.Services.AddHttpClient(\"stock\")";
         return new FixTest<DefaultRulesAnalyzer, Spof3003CodeFix>("SPOF3003").VerifyAsync(
@@ -158,9 +158,9 @@ public sealed class Spof3003Tests
     }
 
     [Fact]
-    public Task No_fix_where_the_chain_goes_on()
+    public Task No_fix_is_offered_where_the_chain_continues()
     {
-        var program = Program(
+        var program = CreateProgram(
             "builder.Services.AddHttpClient(\"stock\").[|AddPolicyHandler|](Policy.NoOpAsync<HttpResponseMessage>()).SetHandlerLifetime(TimeSpan.FromMinutes(3));"
         );
         return new FixTest<DefaultRulesAnalyzer, Spof3003CodeFix>("SPOF3003").VerifyAsync(program, program);
@@ -169,7 +169,10 @@ public sealed class Spof3003Tests
     [Theory]
     [InlineData(true, "")]
     [InlineData(false, ".AddServiceDiscovery()")]
-    public Task A_grpc_channel_asks_the_handler_only_behind_discovery(bool isReported, string more) =>
+    public Task A_resilience_handler_on_a_gRPC_client_is_reported_unless_it_follows_service_discovery(
+        bool isReported,
+        string more
+    ) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3003" }.VerifyAsync(
             isReported,
             $$"""

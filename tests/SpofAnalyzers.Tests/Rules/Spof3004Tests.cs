@@ -12,10 +12,10 @@ public sealed class Spof3004Tests
 
     private static RuleTest Rule { get; } = new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3004" };
 
-    private static string Program(string statements, string types = "") =>
+    private static string CreateProgram(string statements, string types = "") =>
         Usings + "var builder = WebApplication.CreateBuilder(args);\n" + statements + "\n" + types;
 
-    private static Task VerifyAsync(string statements, string types = "") => Rule.VerifyAsync(Program(statements, types));
+    private static Task VerifyAsync(string statements, string types = "") => Rule.VerifyAsync(CreateProgram(statements, types));
 
     [Theory]
     [InlineData(
@@ -97,7 +97,7 @@ public sealed class Spof3004Tests
         );
 
     [Fact]
-    public Task A_wrapper_of_this_code_is_looked_into() =>
+    public Task A_wrapper_declared_in_source_is_analyzed() =>
         VerifyAsync(
             """
             builder.Services.AddHttpClient("stock").AddCommon().[|AddStandardResilienceHandler|]();
@@ -124,7 +124,7 @@ public sealed class Spof3004Tests
         }
         """;
 
-    private static Task ReturnedAsync(string statements, string added) =>
+    private static Task VerifyReturnedBuilderAsync(string statements, string added) =>
         VerifyAsync(statements, Returned.Replace("{0}", added, StringComparison.Ordinal));
 
     [Theory]
@@ -138,8 +138,8 @@ public sealed class Spof3004Tests
         "builder.Services.AddStock();\nbuilder.Services.AddStock().[|AddStandardHedgingHandler|]();",
         "stock.AddTransientHttpErrorPolicy(p => p.RetryAsync(3));"
     )]
-    public Task A_builder_that_another_method_returns_brings_its_handlers(string statements, string added) =>
-        ReturnedAsync(statements, added);
+    public Task A_builder_returned_by_another_method_includes_its_handlers(string statements, string added) =>
+        VerifyReturnedBuilderAsync(statements, added);
 
     [Theory]
     [InlineData("builder.Services.AddStock().AddStandardResilienceHandler();", "stock.AddServiceDiscovery();")]
@@ -159,15 +159,15 @@ public sealed class Spof3004Tests
         "if (args.Length > 0) { builder.Services.AddStock().AddStandardResilienceHandler(); } else { builder.Services.AddStock().AddStandardHedgingHandler(); }",
         ""
     )]
-    public Task What_another_caller_or_branch_adds_is_not_stacked(string statements, string added) =>
-        ReturnedAsync(statements, added);
+    public Task Handlers_from_another_caller_or_branch_are_not_stacked(string statements, string added) =>
+        VerifyReturnedBuilderAsync(statements, added);
 
     [Fact]
     public async Task The_message_counts_the_requests()
     {
         var found = Assert.Single(
             await Rule.RunAsync(
-                Program(
+                CreateProgram(
                     """
                     builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
                     builder.Services.AddHttpClient("stock").AddStandardResilienceHandler();
@@ -181,9 +181,9 @@ public sealed class Spof3004Tests
     }
 
     [Fact]
-    public async Task Defaults_of_another_assembly_are_only_likely()
+    public async Task Defaults_in_another_assembly_make_the_finding_only_likely()
     {
-        var library = ClientCode.Library(
+        var library = ClientCode.CompileLibrary(
             "Contoso.ServiceDefaults",
             """
             namespace Microsoft.Extensions.Hosting;
@@ -282,7 +282,7 @@ public sealed class Spof3004Tests
             builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
             """
     )]
-    public Task One_handler_that_retries_or_two_for_different_failures_are_not(string statements) => VerifyAsync(statements);
+    public Task One_retry_handler_or_two_for_different_failures_are_not_reported(string statements) => VerifyAsync(statements);
 
     [Fact]
     public Task Clients_that_share_a_wrapper_do_not_share_handlers() =>
@@ -316,8 +316,8 @@ public sealed class Spof3004Tests
     {
         const string defaults = "builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());\n";
         return new FixTest<DefaultRulesAnalyzer, Spof3004CodeFix>("SPOF3004").VerifyAsync(
-            Program(defaults + before),
-            Program(defaults + after)
+            CreateProgram(defaults + before),
+            CreateProgram(defaults + after)
         );
     }
 }

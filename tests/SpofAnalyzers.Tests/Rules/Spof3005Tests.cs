@@ -11,13 +11,13 @@ public sealed class Spof3005Tests
 
     private static RuleTest Rule { get; } = new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3005" };
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         Usings + "var builder = WebApplication.CreateBuilder(args);\n" + statements + "\n";
 
-    private static Task VerifyAsync(string statements) => Rule.VerifyAsync(Program(statements));
+    private static Task VerifyAsync(string statements) => Rule.VerifyAsync(CreateProgram(statements));
 
-    private static Task FixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof3005CodeFix>("SPOF3005").VerifyAsync(Program(before), Program(after));
+    private static Task VerifyFixAsync(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, Spof3005CodeFix>("SPOF3005").VerifyAsync(CreateProgram(before), CreateProgram(after));
 
     [Theory]
     [InlineData("builder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().[|AddStandardResilienceHandler|]();")]
@@ -49,7 +49,7 @@ public sealed class Spof3005Tests
     [InlineData(
         "builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery());\nbuilder.Services.AddHttpClient(\"stock\", c => c.BaseAddress = new Uri(\"http://stock\")).[|AddStandardResilienceHandler|]();"
     )]
-    public Task Resilience_inside_of_discovery_is_reported(string statements) => VerifyAsync(statements);
+    public Task Resilience_added_after_service_discovery_is_reported(string statements) => VerifyAsync(statements);
 
     private const string Registrations = """
         static class Registrations
@@ -64,15 +64,15 @@ public sealed class Spof3005Tests
     [InlineData("var stock = builder.Services.AddStock();\nstock.[|AddStandardResilienceHandler|]();")]
     [InlineData("builder.Services.AddPlain().AddStandardResilienceHandler();")]
     [InlineData("builder.Services.AddStock();\nbuilder.Services.AddPlain().AddStandardResilienceHandler();")]
-    public Task Discovery_in_a_method_that_returns_the_builder_counts(string statements) =>
+    public Task Service_discovery_in_a_method_that_returns_the_builder_is_recognized(string statements) =>
         VerifyAsync(statements + "\n" + Registrations);
 
     [Fact]
-    public async Task Discovery_of_the_defaults_is_certain_only_for_the_name_of_a_service()
+    public async Task Service_discovery_in_the_defaults_is_certain_only_for_a_service_name()
     {
         var found = Assert.Single(
             await Rule.RunAsync(
-                Program(
+                CreateProgram(
                     """
                     builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery());
                     builder.Services.AddHttpClient("stock", c => c.BaseAddress = new Uri(builder.Configuration["Stock"]!)).AddStandardResilienceHandler();
@@ -83,7 +83,7 @@ public sealed class Spof3005Tests
         Assert.Equal(DiagnosticSeverity.Info, found.Severity);
         var named = Assert.Single(
             await Rule.RunAsync(
-                Program(
+                CreateProgram(
                     """
                     builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery());
                     builder.Services.AddHttpClient("stock", c => c.BaseAddress = new Uri("https+http://stock")).AddStandardResilienceHandler();
@@ -130,10 +130,10 @@ public sealed class Spof3005Tests
     [InlineData(
         "builder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().AddStandardHedgingHandler(r => r.ConfigureOrderedGroups(builder.Configuration.GetSection(\"Routes\")));"
     )]
-    public Task The_right_order_is_not(string statements) => VerifyAsync(statements);
+    public Task The_correct_order_is_not_reported(string statements) => VerifyAsync(statements);
 
     [Fact]
-    public Task A_library_with_the_central_setup_is_judged_too() =>
+    public Task A_library_with_the_shared_setup_is_analyzed() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -153,8 +153,8 @@ public sealed class Spof3005Tests
         );
 
     [Fact]
-    public Task The_fix_takes_a_chain_apart() =>
-        FixAsync(
+    public Task The_fix_splits_a_chain() =>
+        VerifyFixAsync(
             "builder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().[|AddStandardResilienceHandler|]();",
             """
             var client = builder.Services.AddHttpClient("stock");
@@ -164,8 +164,8 @@ public sealed class Spof3005Tests
         );
 
     [Fact]
-    public Task The_fix_keeps_what_stands_between_and_behind() =>
-        FixAsync(
+    public Task The_fix_keeps_intermediate_and_trailing_calls() =>
+        VerifyFixAsync(
             "var client = 1;\nbuilder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().SetHandlerLifetime(TimeSpan.FromMinutes(3)).[|AddStandardResilienceHandler|]().Configure(o => { });",
             """
             var client = 1;
@@ -176,8 +176,8 @@ public sealed class Spof3005Tests
         );
 
     [Fact]
-    public Task The_fix_takes_the_chain_of_a_lambda_apart() =>
-        FixAsync(
+    public Task The_fix_splits_a_chain_in_a_lambda() =>
+        VerifyFixAsync(
             "builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery().[|AddStandardResilienceHandler|]());",
             """
             builder.Services.ConfigureHttpClientDefaults(http =>
@@ -190,7 +190,7 @@ public sealed class Spof3005Tests
 
     [Fact]
     public Task The_fix_swaps_two_statements() =>
-        FixAsync(
+        VerifyFixAsync(
             """
             builder.Services.ConfigureHttpClientDefaults(http =>
             {
@@ -209,7 +209,7 @@ public sealed class Spof3005Tests
 
     [Fact]
     public Task The_fix_swaps_top_level_statements() =>
-        FixAsync(
+        VerifyFixAsync(
             "var stock = builder.Services.AddHttpClient(\"stock\");\nstock.AddServiceDiscovery();\nstock.[|AddStandardResilienceHandler|]();",
             "var stock = builder.Services.AddHttpClient(\"stock\");\nstock.AddStandardResilienceHandler();\nstock.AddServiceDiscovery();"
         );

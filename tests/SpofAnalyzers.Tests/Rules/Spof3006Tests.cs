@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof3006Tests
 {
-    private static string Program(string members) =>
+    private static string CreateProgram(string members) =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             builder.Build().Run();
@@ -16,12 +16,12 @@ public sealed class Spof3006Tests
             }
             """;
 
-    private static Task VerifyAsync(string members) => VerifyProgramAsync(Program(members));
+    private static Task VerifyAsync(string members) => VerifyProgramAsync(CreateProgram(members));
 
     private static Task VerifyProgramAsync(string program) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3006" }.VerifyAsync(program);
 
-    private static string Registered(string registration, string members) =>
+    private static string CreateRegistrationProgram(string registration, string members) =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.{{registration}};
@@ -44,7 +44,7 @@ public sealed class Spof3006Tests
     [InlineData("[|AddSingleton<HttpClient>|]()", "")]
     [InlineData("AddSingleton(_ => [|new HttpClient { BaseAddress = new Uri(\"http://prices\") }|])", "")]
     public Task A_client_that_a_singleton_holds_is_reported(string registration, string members) =>
-        VerifyProgramAsync(Registered(registration, members));
+        VerifyProgramAsync(CreateRegistrationProgram(registration, members));
 
     [Theory]
     [InlineData("AddScoped<Prices>()", "readonly HttpClient _client = new();")]
@@ -63,10 +63,10 @@ public sealed class Spof3006Tests
     )]
     [InlineData("AddScoped(_ => new HttpClient())", "")]
     [InlineData("AddScoped<HttpClient>()", "")]
-    public Task A_client_that_does_not_live_long_is_not(string registration, string members) =>
-        VerifyProgramAsync(Registered(registration, members));
+    public Task A_short_lived_client_is_not_reported(string registration, string members) =>
+        VerifyProgramAsync(CreateRegistrationProgram(registration, members));
 
-    /// <summary>No DNS stands between the client and an IP address.</summary>
+    /// <summary>A client that connects to an IP address does not use DNS.</summary>
     [Theory]
     [InlineData(
         "static readonly HttpClient Client = new HttpClient { BaseAddress = new Uri(\"http://10.0.0.175:5234/api/\") }; public Task<string> Get() => Client.GetStringAsync(\"items\");"
@@ -80,7 +80,7 @@ public sealed class Spof3006Tests
     [InlineData(
         "static readonly HttpClient Client = [|new HttpClient()|]; public Task<string> Get(string url) => Client.GetStringAsync(url);"
     )]
-    public Task A_client_of_IP_addresses_has_no_name_to_follow(string members) => VerifyAsync(members);
+    public Task A_client_that_uses_IP_addresses_is_not_reported(string members) => VerifyAsync(members);
 
     [Theory]
     [InlineData("static readonly HttpClient Client = [|new HttpClient()|];")]
@@ -110,7 +110,7 @@ public sealed class Spof3006Tests
         "async Task<string> Get() { using var client = new HttpClient(); return await client.GetStringAsync(\"http://prices\"); }"
     )]
     [InlineData("readonly HttpClient _client = new HttpClient();")]
-    public Task Others_are_not(string members) => VerifyAsync(members);
+    public Task Other_clients_are_not_reported(string members) => VerifyAsync(members);
 
     [Theory]
     [InlineData(
@@ -123,9 +123,9 @@ public sealed class Spof3006Tests
         "new HttpClient(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) }) { MaxResponseContentBufferSize = 1 }"
     )]
     [InlineData("[|new HttpClient(new HttpClientHandler())|]", "[|new HttpClient(new HttpClientHandler())|]")]
-    public Task The_fix_renews_connections(string before, string after) =>
+    public Task The_fix_sets_a_connection_lifetime(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof3006CodeFix>("SPOF3006").VerifyAsync(
-            Program($"static readonly HttpClient Client = {before};"),
-            Program($"static readonly HttpClient Client = {after};")
+            CreateProgram($"static readonly HttpClient Client = {before};"),
+            CreateProgram($"static readonly HttpClient Client = {after};")
         );
 }

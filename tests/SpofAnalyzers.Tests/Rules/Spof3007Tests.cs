@@ -18,7 +18,7 @@ public sealed class Spof3007Tests
                 + " }"
         );
 
-    private static Task Client(string configure, string chain, string members) =>
+    private static Task VerifyClientAsync(string configure, string chain, string members) =>
         VerifyAsync($"builder.Services.AddHttpClient<Stock>(c => {configure}){chain};", members);
 
     private const string Get = "public Task<string> Get() => http.GetStringAsync(\"/\");";
@@ -30,15 +30,16 @@ public sealed class Spof3007Tests
     [InlineData("[|c.Timeout = TimeSpan.FromMilliseconds(Timeout.Infinite)|]", "")]
     [InlineData("[|c.Timeout = TimeSpan.FromHours(48)|]", "")]
     [InlineData("[|c.Timeout = Timeout.InfiniteTimeSpan|]", ".AddTransientHttpErrorPolicy(p => p.RetryAsync(2))")]
-    public Task A_client_without_any_limit_is_reported(string configure, string chain) => Client(configure, chain, Get);
+    public Task A_client_without_any_timeout_is_reported(string configure, string chain) =>
+        VerifyClientAsync(configure, chain, Get);
 
     [Theory]
     [InlineData("public Task Post() => http.PostAsync(\"/\", null);")]
     [InlineData("public Task<string> Get() => http.GetStringAsync(\"/\", CancellationToken.None);")]
-    public Task Any_call_that_nothing_limits_shows_it(string members) =>
-        Client("[|c.Timeout = Timeout.InfiniteTimeSpan|]", "", members);
+    public Task Any_call_without_a_timeout_causes_the_diagnostic(string members) =>
+        VerifyClientAsync("[|c.Timeout = Timeout.InfiniteTimeSpan|]", "", members);
 
-    /// <summary>Trying again helps against an answer that fails, not against one that never comes.</summary>
+    /// <summary>A retry helps when a request fails, but not when a response never arrives.</summary>
     [Theory]
     [InlineData(
         "public async Task<string> Get() { while (true) { try { return await http.GetStringAsync(\"/\"); } catch (HttpRequestException) { await Task.Delay(100); } } }"
@@ -49,7 +50,8 @@ public sealed class Spof3007Tests
     [InlineData(
         "public Task<string> Get() => Policy.Handle<HttpRequestException>().RetryAsync(3).ExecuteAsync(() => http.GetStringAsync(\"/\"));"
     )]
-    public Task A_retry_is_no_limit(string members) => Client("[|c.Timeout = Timeout.InfiniteTimeSpan|]", "", members);
+    public Task A_retry_is_not_a_timeout(string members) =>
+        VerifyClientAsync("[|c.Timeout = Timeout.InfiniteTimeSpan|]", "", members);
 
     [Theory]
     [InlineData(
@@ -62,7 +64,8 @@ public sealed class Spof3007Tests
     [InlineData(
         "public async Task Read() { var tcp = [|new TcpClient()|]; await tcp.ConnectAsync(\"stock\", 9100); var stream = tcp.GetStream(); var read = await stream.ReadAsync(new byte[8]); }"
     )]
-    public Task Other_connections_without_limit_are_reported(string members) => VerifyAsync("builder.Build().Run();", members);
+    public Task Other_connections_without_a_timeout_are_reported(string members) =>
+        VerifyAsync("builder.Build().Run();", members);
 
     [Theory]
     [InlineData("c.Timeout = TimeSpan.FromSeconds(5)", "", Get)]
@@ -106,7 +109,8 @@ public sealed class Spof3007Tests
         "public Task<string> Get() { http.DefaultRequestHeaders.Add(\"Accept\", \"text/event-stream\"); return http.GetStringAsync(\"/\"); }"
     )]
     [InlineData("c.Timeout = Timeout.InfiniteTimeSpan", "", "")]
-    public Task A_limit_or_a_stream_is_not(string configure, string chain, string members) => Client(configure, chain, members);
+    public Task A_call_with_a_timeout_or_a_stream_is_not_reported(string configure, string chain, string members) =>
+        VerifyClientAsync(configure, chain, members);
 
     [Theory]
     [InlineData(
@@ -117,5 +121,6 @@ public sealed class Spof3007Tests
     )]
     [InlineData("public bool IsOpen() { using var tcp = new TcpClient(\"stock\", 9100); return tcp.Connected; }")]
     [InlineData("public RestClientOptions Options() => new(\"http://stock\") { Timeout = TimeSpan.FromSeconds(3) };")]
-    public Task Other_connections_with_limit_are_not(string members) => VerifyAsync("builder.Build().Run();", members);
+    public Task Other_connections_with_a_timeout_are_not_reported(string members) =>
+        VerifyAsync("builder.Build().Run();", members);
 }

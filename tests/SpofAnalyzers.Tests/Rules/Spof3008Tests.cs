@@ -9,7 +9,7 @@ public sealed class Spof3008Tests
     private const string Usings =
         "using Polly; using Polly.Extensions.Http; using Refit; using Microsoft.Extensions.Http.Resilience;\n";
 
-    private static string Program(string statements, string call) =>
+    private static string CreateProgram(string statements, string call) =>
         Usings
         + "var builder = WebApplication.CreateBuilder(args);\n"
         + statements
@@ -22,11 +22,11 @@ public sealed class Spof3008Tests
 
     private const string Post = "http.PostAsync(\"v1/charges\", null)";
 
-    private static string Client(string chain, string url = "https://api.stripe.com") =>
+    private static string CreateClientRegistration(string chain, string url = "https://api.stripe.com") =>
         $"builder.Services.AddHttpClient<Gateway>(c => c.BaseAddress = new Uri(\"{url}\")).{chain};";
 
     private static Task VerifyAsync(string statements, string call = Post) =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3008" }.VerifyAsync(Program(statements, call));
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3008" }.VerifyAsync(CreateProgram(statements, call));
 
     [Theory]
     [InlineData("[|AddStandardResilienceHandler|]()", Post)]
@@ -41,10 +41,11 @@ public sealed class Spof3008Tests
     [InlineData("[|AddStandardResilienceHandler|]()", "http.PutAsync(\"v1/charges/1\", null)")]
     [InlineData("[|AddStandardResilienceHandler|]()", "http.PostAsJsonAsync(\"v1/charges\", 1)")]
     [InlineData("[|AddStandardResilienceHandler|]()", "http.DeleteAsync(\"v1/charges/1\")")]
-    public Task A_payment_that_may_be_made_twice_is_reported(string chain, string call) => VerifyAsync(Client(chain), call);
+    public Task A_payment_that_may_be_made_twice_is_reported(string chain, string call) =>
+        VerifyAsync(CreateClientRegistration(chain), call);
 
     [Fact]
-    public Task Retries_of_the_defaults_are_reported_at_the_client() =>
+    public Task Retries_from_the_defaults_are_reported_at_the_client() =>
         VerifyAsync(
             "builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());\n"
                 + "builder.Services.[|AddHttpClient<Gateway>|](c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));"
@@ -70,12 +71,14 @@ public sealed class Spof3008Tests
         "Task.Run(() => { http.DefaultRequestHeaders.Add(\"Idempotency-Key\", \"1\"); return http.PostAsync(\"v1/charges\", null); })"
     )]
     [InlineData("SetHandlerLifetime(TimeSpan.FromMinutes(3))", Post)]
-    public Task A_client_that_only_reads_or_is_careful_is_not(string chain, string call) => VerifyAsync(Client(chain), call);
+    public Task A_client_that_only_reads_or_retries_safely_is_not_reported(string chain, string call) =>
+        VerifyAsync(CreateClientRegistration(chain), call);
 
     [Theory]
     [InlineData("https://api.sendgrid.com")]
     [InlineData("http://payments")]
-    public Task Another_destination_is_not(string url) => VerifyAsync(Client("AddStandardResilienceHandler()", url));
+    public Task Other_destinations_are_not_reported(string url) =>
+        VerifyAsync(CreateClientRegistration("AddStandardResilienceHandler()", url));
 
     [Theory]
     [InlineData(
@@ -90,12 +93,12 @@ public sealed class Spof3008Tests
         "[|AddStandardResilienceHandler|](o =>\n{\n    o.Retry.MaxRetryAttempts = 5;\n});",
         "AddStandardResilienceHandler(o =>\n{\n    o.Retry.MaxRetryAttempts = 5;\n    o.Retry.DisableForUnsafeHttpMethods();\n});"
     )]
-    public Task The_fix_leaves_unsafe_methods_alone(string before, string after)
+    public Task The_fix_disables_retries_for_unsafe_methods(string before, string after)
     {
         const string start = "builder.Services.AddHttpClient<Gateway>(c => c.BaseAddress = new Uri(\"https://api.stripe.com\")).";
         return new FixTest<DefaultRulesAnalyzer, Spof3008CodeFix>("SPOF3008").VerifyAsync(
-            Program(start + before, Post),
-            Program(start + after, Post)
+            CreateProgram(start + before, Post),
+            CreateProgram(start + after, Post)
         );
     }
 }

@@ -14,7 +14,7 @@ public sealed class Spof3009Tests
                 + types
         );
 
-    private static Task Client(string url, string chain, string types = "") =>
+    private static Task VerifyClientAsync(string url, string chain, string types = "") =>
         VerifyAsync($"builder.Services.AddHttpClient(\"rates\", c => c.BaseAddress = new Uri({url})){chain};", types);
 
     private const string Handlers = """
@@ -37,7 +37,7 @@ public sealed class Spof3009Tests
     [InlineData("builder.Configuration[\"Rates\"]!", ".[|AddStandardHedgingHandler|]()")]
     [InlineData("\"https://api.openrates.io\"", ".AddHttpMessageHandler<Stamp>().[|AddStandardHedgingHandler|]()")]
     [InlineData("\"https://api.openrates.io\"", ".SetHandlerLifetime(TimeSpan.FromMinutes(2)).[|AddStandardHedgingHandler|]()")]
-    public Task Hedging_to_one_host_is_reported(string url, string chain) => Client(url, chain, Handlers);
+    public Task Hedging_to_one_host_is_reported(string url, string chain) => VerifyClientAsync(url, chain, Handlers);
 
     [Fact]
     public Task A_typed_client_is_reported() =>
@@ -108,10 +108,11 @@ public sealed class Spof3009Tests
     [InlineData("\"http://rates\"", ".AddStandardHedgingHandler()")]
     [InlineData("\"http://rates.shop.svc.cluster.local\"", ".AddStandardHedgingHandler()")]
     [InlineData("\"https://api.openrates.io\"", ".AddHttpMessageHandler<Switch>().AddStandardHedgingHandler()")]
-    public Task Hedging_that_can_go_elsewhere_is_not(string url, string chain) => Client(url, chain, Handlers);
+    public Task Hedging_that_can_reach_another_host_is_not_reported(string url, string chain) =>
+        VerifyClientAsync(url, chain, Handlers);
 
     [Fact]
-    public Task Discovery_of_the_defaults_counts() =>
+    public Task Service_discovery_in_the_defaults_is_recognized() =>
         VerifyAsync(
             """
             builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery());
@@ -120,7 +121,7 @@ public sealed class Spof3009Tests
         );
 
     [Fact]
-    public Task Routes_that_are_set_on_the_result_count() =>
+    public Task Routes_configured_on_the_returned_builder_are_recognized() =>
         VerifyAsync(
             """
             var hedging = builder.Services.AddHttpClient("rates").AddStandardHedgingHandler();
@@ -129,7 +130,7 @@ public sealed class Spof3009Tests
         );
 
     [Fact]
-    public Task Development_only_code_is_not() =>
+    public Task Development_only_code_is_not_reported() =>
         VerifyAsync(
             """
             if (builder.Environment.IsDevelopment()) { builder.Services.AddHttpClient("rates").AddStandardHedgingHandler(); }
@@ -139,7 +140,7 @@ public sealed class Spof3009Tests
     [Fact]
     public async Task Defaults_of_another_assembly_may_add_discovery()
     {
-        var library = ClientCode.Library(
+        var library = ClientCode.CompileLibrary(
             "Contoso.ServiceDefaults",
             """
             namespace Contoso;

@@ -12,13 +12,16 @@ public sealed class Spof3010Tests
 
     private static RuleTest Rule { get; } = new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3010" };
 
-    private static string Program(string statements, string types = "") =>
+    private static string CreateProgram(string statements, string types = "") =>
         Usings + "var builder = WebApplication.CreateBuilder(args);\n" + statements + "\n" + types;
 
-    private static string Type(string members, string bases = "") =>
-        Program("builder.Build().Run();", $"class Stock(HttpClient http){bases} {{ {members} public HttpClient Http => http; }}");
+    private static string CreateTypeSource(string members, string bases = "") =>
+        CreateProgram(
+            "builder.Build().Run();",
+            $"class Stock(HttpClient http){bases} {{ {members} public HttpClient Http => http; }}"
+        );
 
-    private static string Chain(string link) => Program($"builder.Services.AddHttpClient(\"stock\").{link};");
+    private static string CreateChainSource(string link) => CreateProgram($"builder.Services.AddHttpClient(\"stock\").{link};");
 
     [Theory]
     [InlineData("AddPolicyHandler(HttpPolicyExtensions.HandleTransientHttpError().[|RetryForeverAsync|]())")]
@@ -35,7 +38,7 @@ public sealed class Spof3010Tests
     [InlineData(
         "AddResilienceHandler(\"own\", b => { b.AddRetry(new HttpRetryStrategyOptions { [|MaxRetryAttempts = int.MaxValue|], UseJitter = true }); b.AddTimeout(TimeSpan.FromSeconds(2)); })"
     )]
-    public Task A_client_that_retries_for_ever_is_reported(string link) => Rule.VerifyAsync(Chain(link));
+    public Task A_client_that_retries_forever_is_reported(string link) => Rule.VerifyAsync(CreateChainSource(link));
 
     [Theory]
     [InlineData(
@@ -51,9 +54,9 @@ public sealed class Spof3010Tests
     [InlineData(
         "public async Task Get() { while (true) { try { await http.[|GetAsync|](\"/\"); break; } catch (Exception e) { Console.WriteLine(e); Thread.Sleep(100); } } }"
     )]
-    public Task A_call_that_is_tried_for_ever_is_reported(string members) => Rule.VerifyAsync(Type(members));
+    public Task A_call_that_is_retried_forever_is_reported(string members) => Rule.VerifyAsync(CreateTypeSource(members));
 
-    /// <summary>Where the other side is away, such a policy gives up at once.</summary>
+    /// <summary>Such a policy fails immediately if the server is unavailable.</summary>
     [Theory]
     [InlineData(
         "public Task Get() => Policy.HandleResult<string>(s => s != \"done\").WaitAndRetryForeverAsync(n => TimeSpan.FromSeconds(n)).ExecuteAsync(() => http.GetStringAsync(\"/\"));"
@@ -67,7 +70,8 @@ public sealed class Spof3010Tests
     [InlineData(
         "public Task Get() => Policy.Handle<Exception>().OrResult<string>(s => s != \"done\").[|WaitAndRetryForeverAsync|](_ => TimeSpan.FromSeconds(1)).ExecuteAsync(() => http.GetStringAsync(\"/\"));"
     )]
-    public Task To_ask_until_an_answer_fits_is_polling(string members) => Rule.VerifyAsync(Type(members));
+    public Task Retrying_until_a_result_matches_is_treated_as_polling(string members) =>
+        Rule.VerifyAsync(CreateTypeSource(members));
 
     [Theory]
     [InlineData(
@@ -75,9 +79,9 @@ public sealed class Spof3010Tests
         "WaitAndRetryForeverAsync"
     )]
     [InlineData("app.MapGet(\"/\", (Stock stock) => stock.Get());", "[|WaitAndRetryForeverAsync|]")]
-    public Task A_client_that_only_works_beside_requests_may_wait(string use, string retry) =>
+    public Task A_client_used_only_in_the_background_may_retry_forever(string use, string retry) =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 $$"""
                 builder.Services.AddHttpClient<Stock>().AddPolicyHandler(HttpPolicyExtensions.HandleTransientHttpError().{{retry}}(_ => TimeSpan.FromSeconds(5)));
                 var app = builder.Build();
@@ -89,9 +93,9 @@ public sealed class Spof3010Tests
         );
 
     [Fact]
-    public Task A_background_loop_that_does_not_even_wait_is_reported() =>
+    public Task A_background_retry_loop_without_a_delay_is_reported() =>
         Rule.VerifyAsync(
-            Type(
+            CreateTypeSource(
                 """
                 protected override async Task ExecuteAsync(CancellationToken stop) { while (true) { try { await Http.[|GetStringAsync|]("/"); break; } catch (HttpRequestException) { } } }
                 """,
@@ -100,11 +104,13 @@ public sealed class Spof3010Tests
         );
 
     [Fact]
-    public async Task A_policy_whose_use_is_not_seen_is_only_a_suggestion()
+    public async Task A_policy_with_no_known_use_is_only_a_suggestion()
     {
         var found = Assert.Single(
             await Rule.RunAsync(
-                Type("public readonly AsyncRetryPolicy Retry = Policy.Handle<HttpRequestException>().RetryForeverAsync();")
+                CreateTypeSource(
+                    "public readonly AsyncRetryPolicy Retry = Policy.Handle<HttpRequestException>().RetryForeverAsync();"
+                )
             )
         );
         Assert.Equal(DiagnosticSeverity.Info, found.Severity);
@@ -131,7 +137,7 @@ public sealed class Spof3010Tests
     )]
     [InlineData("AddResilienceHandler(\"own\", b => b.AddRetry(new HttpRetryStrategyOptions { MaxRetryAttempts = 5 }))")]
     [InlineData("AddStandardResilienceHandler(o => o.Retry.MaxRetryAttempts = int.MaxValue)")]
-    public Task A_client_whose_retries_end_is_not(string link) => Rule.VerifyAsync(Chain(link));
+    public Task A_client_with_bounded_retries_is_not_reported(string link) => Rule.VerifyAsync(CreateChainSource(link));
 
     [Theory]
     [InlineData(
@@ -155,7 +161,7 @@ public sealed class Spof3010Tests
     [InlineData(
         "public async Task<string?> Get() { foreach (var host in new[] { \"a\", \"b\" }) { try { return await http.GetStringAsync(host); } catch (HttpRequestException) { } } return null; }"
     )]
-    public Task A_loop_that_ends_is_not(string members) => Rule.VerifyAsync(Type(members));
+    public Task A_bounded_loop_is_not_reported(string members) => Rule.VerifyAsync(CreateTypeSource(members));
 
     [Theory]
     [InlineData(
@@ -164,12 +170,13 @@ public sealed class Spof3010Tests
     [InlineData(
         "protected override Task ExecuteAsync(CancellationToken stop) => Policy.Handle<Exception>().WaitAndRetryForeverAsync(n => TimeSpan.FromSeconds(5)).ExecuteAsync(t => Http.GetStringAsync(\"/\", t), stop);"
     )]
-    public Task Background_work_that_waits_is_not(string members) => Rule.VerifyAsync(Type(members, " : BackgroundService"));
+    public Task Background_retries_with_a_delay_are_not_reported(string members) =>
+        Rule.VerifyAsync(CreateTypeSource(members, " : BackgroundService"));
 
     [Fact]
-    public Task Waiting_for_a_dependency_at_start_is_not() =>
+    public Task Waiting_for_a_dependency_at_startup_is_not_reported() =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 Policy.Handle<Exception>().WaitAndRetryForever(n => TimeSpan.FromSeconds(2)).Execute(() => Console.WriteLine("ready"));
                 """
@@ -177,9 +184,9 @@ public sealed class Spof3010Tests
         );
 
     [Fact]
-    public Task Development_only_code_is_not() =>
+    public Task Development_only_code_is_not_reported() =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 if (builder.Environment.IsDevelopment()) { builder.Services.AddHttpClient("stock").AddTransientHttpErrorPolicy(p => p.RetryForeverAsync()); }
                 """
@@ -207,6 +214,9 @@ public sealed class Spof3010Tests
         "AddTransientHttpErrorPolicy(p => p.[|RetryForeverAsync|](_ => Console.WriteLine()))",
         "AddTransientHttpErrorPolicy(p => p.[|RetryForeverAsync|](_ => Console.WriteLine()))"
     )]
-    public Task The_fix_sets_a_limit(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof3010CodeFix>("SPOF3010").VerifyAsync(Chain(before), Chain(after));
+    public Task The_fix_limits_the_retries(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, Spof3010CodeFix>("SPOF3010").VerifyAsync(
+            CreateChainSource(before),
+            CreateChainSource(after)
+        );
 }

@@ -44,7 +44,7 @@ public sealed class Spof3011Tests
     [InlineData("SendGridClient Make(SendGridClientOptions options) => new SendGridClient(options);\n_ = Make(null!);")]
     [InlineData("_ = new Limits { MaxRetries = 0 };")]
     [InlineData("if (builder.Environment.IsDevelopment()) { StripeConfiguration.MaxNetworkRetries = 0; }")]
-    public Task A_client_that_retries_or_may_is_not(string statements) =>
+    public Task A_client_that_retries_or_may_retry_is_not_reported(string statements) =>
         VerifyAsync(statements, "class Limits { public int MaxRetries { get; set; } }");
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class Spof3011Tests
     [InlineData(
         "public Task Send(SendGridMessage mail) => pipeline.ExecuteAsync(async stop => await Core(mail)).AsTask(); Task Core(SendGridMessage mail) => mails.SendEmailAsync(mail);"
     )]
-    public Task A_client_inside_of_a_pipeline_is_not(string members) =>
+    public Task A_client_called_inside_a_pipeline_is_not_reported(string members) =>
         VerifyAsync(
             "builder.Services.AddSingleton<ISendGridClient>(_ => new SendGridClient(\"k\"));",
             $"class Mails(ISendGridClient mails, ResiliencePipeline pipeline) {{ {members} }}"

@@ -59,10 +59,10 @@ public sealed class Spof3013Tests
     )]
     [InlineData("var name = shop.Database.ProviderName;")]
     [InlineData("using var file = File.Open(\"a\", FileMode.Open);")]
-    public Task A_failure_that_is_survived_or_a_request_is_not(string statements) => VerifyAsync(statements);
+    public Task A_handled_failure_or_a_call_during_a_request_is_not_reported(string statements) => VerifyAsync(statements);
 
     [Fact]
-    public Task Background_work_is_not() =>
+    public Task Background_work_is_not_reported() =>
         VerifyAsync(
             "",
             """

@@ -37,7 +37,12 @@ public sealed class Spof3015Tests
         "",
         "return await http.GetStringAsync(\"free\", new CancellationTokenSource(900).Token);"
     )]
-    public Task A_bare_client_of_the_system_is_reported(bool isReported, string address, string more, string call) =>
+    public Task An_internal_service_client_without_resilience_is_reported(
+        bool isReported,
+        string address,
+        string more,
+        string call
+    ) =>
         new RuleTest
         {
             Analyzer = new FactRulesAnalyzer(),
@@ -88,7 +93,7 @@ public sealed class Spof3015Tests
     {
         return new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3015")
         {
-            CodeActionEquivalenceKey = FixAllPlaces.AllPlaces,
+            CodeActionEquivalenceKey = SpofFixAllProvider.RepeatableEquivalenceKey,
         }.VerifyAsync(
             Program("[|AddHttpClient<Berths>|]", ""),
             Program("AddHttpClient<Berths>", ".AddStandardResilienceHandler()")

@@ -42,7 +42,7 @@ public sealed class Spof3016Tests
         "Lazy<Task<IConnection>>? _line; void Reset() => _line = null; Task<IConnection> Get() => (_line ??= new(() => new ConnectionFactory().CreateConnectionAsync())).Value;"
     )]
     [InlineData(false, "Singleton", "readonly Lazy<HttpClient> _http = new(() => new HttpClient());")]
-    public Task A_lazy_call_that_lives_with_the_process_is_reported(bool isReported, string lifetime, string members) =>
+    public Task A_lazy_call_cached_for_the_process_lifetime_is_reported(bool isReported, string lifetime, string members) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3016" }.VerifyAsync(
             isReported,
             $$"""

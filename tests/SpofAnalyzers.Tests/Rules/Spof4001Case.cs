@@ -2,12 +2,11 @@ using Xunit.Sdk;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>One row of the definition's examples.</summary>
-/// <param name="Number">Number in the list.</param>
-/// <param name="Title">The example in words.</param>
-/// <param name="Expected">
-/// "SPOF4001 A" or "SPOF4001 B" at the marked member; "SPOF4002: …" or another rule (that one owns it), "known miss: …" or "benign: …" where SPOF4001 stays silent.
-/// </param>
+/// <summary>Represents one example from the definition of critical state.</summary>
+/// <param name="Number">The number in the list.</param>
+/// <param name="Title">A description of the example.</param>
+/// <param name="Expected">"SPOF4001 A" or "SPOF4001 B" if the marked member is reported. If SPOF4001 reports nothing: "SPOF4002:
+/// …" or another rule that covers the example, "known miss: …", or "benign: …".</param>
 /// <param name="Source">A complete program.</param>
 public sealed record Spof4001Case(string Number, string Title, string Expected, string Source) : IXunitSerializable
 {

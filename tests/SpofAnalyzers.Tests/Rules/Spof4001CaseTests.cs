@@ -11,13 +11,13 @@ public sealed class Spof4001CaseTests
     public static TheoryData<Spof4001Case> Benign => [.. Spof4001BenignCases.All];
 
     [Theory, MemberData(nameof(Critical))]
-    public Task Critical_state_is_reported_unless_it_is_another_matter_or_a_known_miss(Spof4001Case row) => Verify(row);
+    public Task Critical_state_is_reported_unless_another_rule_covers_it_or_it_is_a_known_miss(Spof4001Case row) => Verify(row);
 
     [Theory, MemberData(nameof(Benign))]
     public Task Benign_state_is_not_reported(Spof4001Case row) => Verify(row);
 
     [Fact]
-    public void Every_row_of_the_two_lists_is_there()
+    public void Both_example_lists_are_complete()
     {
         Assert.Equal(32, Spof4001CriticalCases.All.Select(c => c.Number.TrimEnd('b')).Distinct().Count());
         Assert.Equal(35, Spof4001BenignCases.All.Select(c => c.Number.TrimEnd('b')).Distinct().Count());

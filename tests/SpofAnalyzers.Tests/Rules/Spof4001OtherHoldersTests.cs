@@ -3,12 +3,12 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>State that no container of a class holds: a bare number, and entries of the memory cache.</summary>
+/// <summary>Tests state outside collection members: plain numbers and memory cache entries.</summary>
 public sealed class Spof4001OtherHoldersTests
 {
     private static RuleTest Rule => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4001" };
 
-    private static string Numbers(string type, string members) =>
+    private static string CreateCounterSource(string type, string members) =>
         $$"""
             Console.WriteLine(args.Length);
             public static class {{type}} { {{members}} }
@@ -24,8 +24,8 @@ public sealed class Spof4001OtherHoldersTests
         "Desk",
         "private static int [|_orderNumber|]; public static string Next() => \"O\" + Interlocked.Increment(ref Desk._orderNumber);"
     )]
-    public Task A_number_that_people_count_on_is_reported(string type, string members) =>
-        Rule.VerifyAsync(Numbers(type, members));
+    public Task A_business_critical_number_is_reported(string type, string members) =>
+        Rule.VerifyAsync(CreateCounterSource(type, members));
 
     [Theory]
     [InlineData("Requests", "private static long _last; public static long Next() => Interlocked.Increment(ref _last);")]
@@ -43,10 +43,11 @@ public sealed class Spof4001OtherHoldersTests
         "Invoices",
         "private static long _last; private static readonly Dictionary<long, string> All = new(); public static long Next() => Interlocked.Increment(ref _last);"
     )]
-    public Task Other_numbers_are_not(string type, string members) => Rule.VerifyAsync(Numbers(type, members));
+    public Task Other_numbers_are_not_reported(string type, string members) =>
+        Rule.VerifyAsync(CreateCounterSource(type, members));
 
     [Fact]
-    public Task A_number_of_a_scoped_object_is_not() =>
+    public Task A_number_in_a_scoped_object_is_not_reported() =>
         Rule.VerifyAsync(
             """
             Console.WriteLine(args.Length);
@@ -54,7 +55,7 @@ public sealed class Spof4001OtherHoldersTests
             """
         );
 
-    private static string Drafts(string handler, string more = "") =>
+    private static string CreateDraftCacheSource(string handler, string more = "") =>
         $$"""
             using Microsoft.Extensions.Caching.Memory;
             var app = WebApplication.CreateBuilder(args).Build();
@@ -68,7 +69,8 @@ public sealed class Spof4001OtherHoldersTests
     [Theory]
     [InlineData("cache.[|Set|](id, draft); await Task.Yield();")]
     [InlineData("cache.[|Set|](\"draft-\" + id, draft, TimeSpan.FromHours(1)); await Task.Yield();")]
-    public Task What_a_request_leaves_in_the_memory_cache_alone_is_reported(string handler) => Rule.VerifyAsync(Drafts(handler));
+    public Task Request_data_stored_only_in_the_memory_cache_is_reported(string handler) =>
+        Rule.VerifyAsync(CreateDraftCacheSource(handler));
 
     [Theory]
     [InlineData("await drafts.SaveAsync(draft); cache.Set(id, draft);", "")]
@@ -82,5 +84,6 @@ public sealed class Spof4001OtherHoldersTests
         "cache.Set(id, draft); await Task.Yield();",
         "app.MapGet(\"/drafts/{id}\", async (string id, IMemoryCache cache, IDrafts drafts) => { var found = await drafts.FindAsync(id); cache.Set(id, found); return found; });"
     )]
-    public Task Copies_are_not(string handler, string more) => Rule.VerifyAsync(Drafts(handler, more));
+    public Task Cached_copies_are_not_reported(string handler, string more) =>
+        Rule.VerifyAsync(CreateDraftCacheSource(handler, more));
 }

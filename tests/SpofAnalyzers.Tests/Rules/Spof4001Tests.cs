@@ -3,13 +3,13 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>Near misses: what decides between a finding and silence, and between the tiers.</summary>
+/// <summary>Tests the boundary cases that determine whether state is reported and in which tier.</summary>
 public sealed class Spof4001Tests
 {
     private const string Order = "public sealed record Order(Guid Id, string Customer, decimal Total);\n";
 
-    /// <summary>The body of a singleton that every request can call.</summary>
-    private static string Singleton(string members, string usings = "", string types = "") =>
+    /// <summary>Creates a singleton with the given members that every request can call.</summary>
+    private static string CreateSingletonSource(string members, string usings = "", string types = "") =>
         usings
         + "\n"
         + """
@@ -29,12 +29,12 @@ public sealed class Spof4001Tests
     private static Task Verify(params string[] sources) =>
         new RuleTest { Analyzer = new Spof4001Analyzer() }.VerifyAsync(sources);
 
-    private static async Task<DiagnosticSeverity> Severity(params string[] sources) =>
+    private static async Task<DiagnosticSeverity> GetSeverityAsync(params string[] sources) =>
         Assert.Single(await new RuleTest { Analyzer = new Spof4001Analyzer() }.RunAsync(sources)).Severity;
 
     // ---- bare keys and flags ------------------------------------------------------------------------------------------------------
 
-    /// <summary>The types are those of a warn-once set; the name says that the next request is decided by it.</summary>
+    /// <summary>The types match those of a warn-once set, but the name indicates that the set affects later requests.</summary>
     [Theory]
     [InlineData(
         "HashSet<string> {|SPOF4001:_revokedTokens|} = []; public void Revoke(string token) => _revokedTokens.Add(token); public bool IsIn(string token) => _revokedTokens.Contains(token);"
@@ -48,7 +48,8 @@ public sealed class Spof4001Tests
     [InlineData("HashSet<Type> _processed = []; public void Add(Type type) => _processed.Add(type);")]
     [InlineData("HashSet<string> _processed = []; public void Start() => _processed.Add(\"start\");")]
     [InlineData("HashSet<string> _unprocessed = []; public void Add(string key) => _unprocessed.Add(key);")]
-    public Task A_name_tells_what_bare_values_decide(string members) => Verify(Singleton(members, Concurrent));
+    public Task The_member_name_determines_whether_plain_values_are_state(string members) =>
+        Verify(CreateSingletonSource(members, Concurrent));
 
     [Theory]
     [InlineData(
@@ -60,12 +61,12 @@ public sealed class Spof4001Tests
     [InlineData(
         "ConcurrentDictionary<string, CacheEntry> _items = new(); public void Set(string key, string text) => _items[key] = new CacheEntry(text); public sealed record CacheEntry(string Text);"
     )]
-    public Task What_is_made_under_a_new_id_is_state_and_log_limits_and_cache_entries_are_not(string members) =>
-        Verify(Singleton(members, Concurrent));
+    public Task Items_created_with_a_new_id_are_state_but_log_limits_and_cache_entries_are_not(string members) =>
+        Verify(CreateSingletonSource(members, Concurrent));
 
     // ---- registration -------------------------------------------------------------------------------------------------------------
 
-    private static string Registered(string registration) =>
+    private static string CreateRegistrationProgram(string registration) =>
         $$"""
             using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -89,7 +90,7 @@ public sealed class Spof4001Tests
             }
             """;
 
-    private static string Unmarked(string source) => source.Replace("{|SPOF4001:_orders|}", "_orders");
+    private static string RemoveMarkup(string source) => source.Replace("{|SPOF4001:_orders|}", "_orders");
 
     [Theory]
     [InlineData("builder.Services.AddSingleton<Book>();")]
@@ -118,7 +119,8 @@ public sealed class Spof4001Tests
     [InlineData("builder.Services.Add(ServiceDescriptor.Describe(typeof(IBook), typeof(Book), ServiceLifetime.Singleton));")]
     [InlineData("if (!builder.Environment.IsDevelopment()) { builder.Services.AddSingleton<IBook, Book>(); }")]
     [InlineData("builder.Services.AddSingleton<Book>().AddSingleton<IBook>(s => s.GetRequiredService<Book>());")]
-    public Task Every_form_of_singleton_registration_is_read(string registration) => Verify(Registered(registration));
+    public Task Every_form_of_singleton_registration_is_read(string registration) =>
+        Verify(CreateRegistrationProgram(registration));
 
     [Theory]
     [InlineData("builder.Services.AddScoped<IBook, Book>();")]
@@ -133,8 +135,8 @@ public sealed class Spof4001Tests
     )]
     [InlineData("builder.Services.AddSingleton<IBook, RemoteBook>(); builder.Services.TryAddSingleton<IBook, Book>();")]
     [InlineData("builder.Services.AddSingleton<IBook, RemoteBook>();")]
-    public Task A_type_that_is_not_decidedly_a_singleton_is_not_reported(string registration) =>
-        Verify(Unmarked(Registered(registration)));
+    public Task A_type_that_is_not_certainly_a_singleton_is_not_reported(string registration) =>
+        Verify(RemoveMarkup(CreateRegistrationProgram(registration)));
 
     [Fact]
     public Task Autofac_single_instances_are_singletons() =>
@@ -184,7 +186,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Attributes_of_registration_generators_count() =>
+    public Task Attributes_of_registration_generators_are_recognized() =>
         Verify(
             """
             public sealed class SingletonAttribute : Attribute;
@@ -225,9 +227,9 @@ public sealed class Spof4001Tests
     // ---- memo or state ------------------------------------------------------------------------------------------------------------
 
     [Fact]
-    public Task GetOrAdd_with_a_factory_is_a_memo() =>
+    public Task GetOrAdd_with_a_factory_is_memoization() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<string, Order> _byCustomer = new();
 
@@ -244,7 +246,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task GetOrAdd_followed_by_a_change_of_the_item_is_state() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<string, Session> [|_sessions|] = new();
 
@@ -267,9 +269,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_method_that_keeps_its_argument_changes_the_item() =>
+    public Task A_method_that_stores_its_argument_mutates_the_item() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<string, Basket> [|_baskets|] = new();
                 private readonly ConcurrentDictionary<string, Meterage> _meters = new();
@@ -300,7 +302,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task GetOrAdd_with_the_callers_value_is_an_insertion() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<Guid, Order> [|_orders|] = new();
 
@@ -311,9 +313,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_value_computed_from_the_key_alone_is_a_memo() =>
+    public Task A_value_computed_from_the_key_alone_is_memoization() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<string, Order> _samples = new();
 
@@ -333,7 +335,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task A_value_with_content_beyond_the_key_is_state() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<string, Order> [|_last|] = new();
 
@@ -353,7 +355,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task A_key_of_type_Type_is_metadata_and_a_string_key_is_not() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<Type, Order> _byType = new();
                 private readonly ConcurrentDictionary<string, Order> [|_byName|] = new();
@@ -394,7 +396,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task Reads_from_a_repository_are_copies() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<Guid, Order> _orders = new();
                 private readonly IOrderRepository _repository;
@@ -425,7 +427,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task A_list_that_is_cleared_and_filled_again_is_a_copy() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly List<Order> _orders = new();
                 private List<Order> _swapped = new();
@@ -456,17 +458,19 @@ public sealed class Spof4001Tests
         "await cache.SetAsync(order.Id.ToString(), [1], new Microsoft.Extensions.Caching.Distributed.DistributedCacheEntryOptions());"
     )]
     [InlineData("await redis.StringSetAsync(order.Id.ToString(), order.Customer);")]
-    public Task Code_that_also_writes_to_a_store_is_write_through(string write) => Verify(WrittenThrough(write, "_orders"));
+    public Task Code_that_also_writes_to_a_store_is_write_through(string write) =>
+        Verify(CreateWriteThroughSource(write, "_orders"));
 
     [Theory]
     [InlineData("await mails.SendAsync(order.Customer, order);")]
     [InlineData("await Task.Yield();")]
     [InlineData("await http.PostAsJsonAsync(\"metrics\", order);")]
     [InlineData("await response.WriteAsync(\"ok\");")]
-    public Task Code_that_only_tells_others_is_no_write_through(string write) => Verify(WrittenThrough(write, "[|_orders|]"));
+    public Task Code_that_only_sends_notifications_is_not_write_through(string write) =>
+        Verify(CreateWriteThroughSource(write, "[|_orders|]"));
 
-    private static string WrittenThrough(string write, string member) =>
-        Singleton(
+    private static string CreateWriteThroughSource(string write, string member) =>
+        CreateSingletonSource(
             $$"""
             private readonly ConcurrentDictionary<Guid, Order> {{member}} = new();
 
@@ -486,9 +490,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_private_step_of_a_method_that_persists_is_write_through() =>
+    public Task A_private_helper_of_a_method_that_persists_is_write_through() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<Guid, Order> _orders = new();
 
@@ -508,7 +512,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task Reads_through_a_service_are_copies_and_methods_of_a_message_are_not() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> _known = new();
                 private readonly Dictionary<Guid, Order> [|_received|] = new();
@@ -550,9 +554,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task What_selects_items_of_a_store_is_no_part_of_them() =>
+    public Task Values_that_only_filter_a_store_query_are_not_part_of_the_items() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> _orders = new();
 
@@ -577,9 +581,9 @@ public sealed class Spof4001Tests
     // ---- start-up or run time -----------------------------------------------------------------------------------------------------
 
     [Fact]
-    public Task Filling_at_start_is_no_runtime_insertion() =>
+    public Task Filling_at_startup_is_not_a_runtime_insertion() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> _orders = new();
 
@@ -597,9 +601,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Filling_at_start_and_later_is() =>
+    public Task Filling_at_startup_and_later_is_a_runtime_insertion() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> [|_orders|] = new();
 
@@ -651,7 +655,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Top_level_code_is_start_up_and_its_handlers_are_not() =>
+    public Task Top_level_code_runs_at_startup_and_its_handlers_do_not() =>
         Verify(
             """
             var app = WebApplication.CreateBuilder(args).Build();
@@ -680,7 +684,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Handlers_of_development_are_not_run_time() =>
+    public Task Development_only_handlers_are_not_runtime_code() =>
         Verify(
             """
             var app = WebApplication.CreateBuilder(args).Build();
@@ -732,8 +736,8 @@ public sealed class Spof4001Tests
     public async Task Insertion_without_removal_is_info() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly Dictionary<Guid, Order> _orders = new();
 
@@ -747,11 +751,11 @@ public sealed class Spof4001Tests
     [InlineData("public Book() => _orders.Remove(Guid.Empty);")]
     [InlineData("public void Dispose() => _orders.Clear();")]
     [InlineData("public void Reset() => _orders.Clear();")]
-    public async Task Removal_only_in_the_constructor_or_of_everything_is_no_removal(string member) =>
+    public async Task Removal_in_the_constructor_or_of_all_items_does_not_count_as_removal(string member) =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly Dictionary<Guid, Order> _orders = new();
 
@@ -768,8 +772,8 @@ public sealed class Spof4001Tests
     public async Task Removal_or_update_makes_a_keyed_map_tier_A(string member) =>
         Assert.Equal(
             DiagnosticSeverity.Warning,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly Dictionary<Guid, Order> _orders = new();
 
@@ -785,11 +789,11 @@ public sealed class Spof4001Tests
     [InlineData("Dictionary<OrderNumber, Order>", "new OrderNumber(1)", DiagnosticSeverity.Warning)]
     [InlineData("Dictionary<long, Order>", "1", DiagnosticSeverity.Warning)]
     [InlineData("Dictionary<decimal, Order>", "order.Total", DiagnosticSeverity.Info)]
-    public async Task The_key_must_identify(string type, string key, DiagnosticSeverity severity) =>
+    public async Task The_key_must_be_an_identifier(string type, string key, DiagnosticSeverity severity) =>
         Assert.Equal(
             severity,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     $$"""
                     private readonly {{type}} _orders = new();
 
@@ -807,8 +811,8 @@ public sealed class Spof4001Tests
     public async Task A_queue_that_no_hosted_service_drains_is_tier_A() =>
         Assert.Equal(
             DiagnosticSeverity.Warning,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly ConcurrentQueue<Order> _waiting = new();
 
@@ -822,9 +826,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_pool_makes_what_it_does_not_hold() =>
+    public Task A_pool_that_creates_missing_items_is_not_reported() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly ConcurrentBag<Page> _pages = new();
 
@@ -841,7 +845,7 @@ public sealed class Spof4001Tests
     public async Task A_buffer_of_log_lines_is_info() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
+            await GetSeverityAsync(
                 """
                 using System.Collections.Concurrent;
 
@@ -869,8 +873,8 @@ public sealed class Spof4001Tests
     public async Task A_map_that_only_factories_fill_is_info() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly ConcurrentDictionary<Guid, Ticket> _tickets = new();
 
@@ -888,8 +892,8 @@ public sealed class Spof4001Tests
     public async Task A_ring_buffer_of_the_last_items_is_info() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly ConcurrentQueue<Order> _latest = new();
 
@@ -910,7 +914,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task Changed_configuration_and_files_are_loaded_again_after_a_restart() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<string, Rule> _rules = new();
                 private readonly Dictionary<string, Rule> _files = new();
@@ -987,11 +991,11 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public async Task A_harmless_element_lowers_the_tier_too() =>
+    public async Task A_harmless_element_type_lowers_the_tier() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly Dictionary<string, ClientStatistics> _clients = new();
 
@@ -1006,11 +1010,11 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public async Task What_is_known_of_a_live_connection_is_info_whoever_it_is_kept_by() =>
+    public async Task Data_about_a_live_connection_is_info_regardless_of_how_it_is_kept() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                     """
                     private readonly Dictionary<int, ConnectionDetail> _users = new();
 
@@ -1038,11 +1042,11 @@ public sealed class Spof4001Tests
     [InlineData("OrderThrottle")]
     [InlineData("OrderCache")]
     [InlineData("QueueMonitor")]
-    public async Task A_harmless_name_lowers_the_tier_and_hides_nothing(string name) =>
+    public async Task A_harmless_name_lowers_the_tier_but_does_not_suppress_the_diagnostic(string name) =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
-                Singleton(
+            await GetSeverityAsync(
+                CreateSingletonSource(
                         """
                         private readonly Dictionary<Guid, Order> _orders = new();
 
@@ -1059,7 +1063,7 @@ public sealed class Spof4001Tests
     public async Task A_registry_that_only_other_projects_fill_is_info() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
-            await Severity(
+            await GetSeverityAsync(
                 """
                 public sealed record Handler(string Message, string Queue);
 
@@ -1078,9 +1082,9 @@ public sealed class Spof4001Tests
     // ---- content ------------------------------------------------------------------------------------------------------------------
 
     [Fact]
-    public Task Numbers_count_when_counted_per_key() =>
+    public Task Per_key_counters_are_state() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<string, int> [|_stock|] = new();
                 private readonly Dictionary<string, int> _sizes = new();
@@ -1102,9 +1106,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Handles_and_services_are_no_content() =>
+    public Task Handles_and_services_are_not_content() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<string, Connection> _connections = new();
                 private readonly Dictionary<string, Plugin> _plugins = new();
@@ -1153,7 +1157,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task Content_is_found_inside_tuples_lists_and_structs() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private readonly Dictionary<string, (Order Order, DateTime At)> [|_pairs|] = new();
                 private readonly Dictionary<string, List<Order>> [|_lists|] = new();
@@ -1176,7 +1180,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_static_variable_that_decides_is_state() =>
+    public Task A_static_variable_that_affects_decisions_is_state() =>
         Verify(
             """
             public sealed record Campaign(string Name);
@@ -1207,7 +1211,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Messages_that_are_consumed_come_from_outside() =>
+    public Task Consumed_messages_are_external_input() =>
         Verify(
             """
             var builder = Host.CreateApplicationBuilder(args);
@@ -1242,7 +1246,7 @@ public sealed class Spof4001Tests
     // ---- shapes of code -----------------------------------------------------------------------------------------------------------
 
     [Fact]
-    public Task Partial_types_in_two_files_are_judged_as_one() =>
+    public Task Partial_types_in_two_files_are_analyzed_together() =>
         Verify(
             """
             var builder = WebApplication.CreateBuilder(args);
@@ -1267,7 +1271,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Nested_types_and_records_are_owners_too() =>
+    public Task State_in_nested_types_and_records_is_analyzed() =>
         Verify(
             """
             public sealed record Order(Guid Id, decimal Total);
@@ -1363,7 +1367,7 @@ public sealed class Spof4001Tests
     [Fact]
     public Task Locks_null_checks_and_conditional_access_do_not_hide_a_use() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private Dictionary<Guid, Order>? [|_orders|];
 
@@ -1381,9 +1385,9 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_container_that_is_made_on_first_use_is_filled_all_the_same() =>
+    public Task Insertions_into_a_lazily_created_collection_are_detected() =>
         Verify(
-            Singleton(
+            CreateSingletonSource(
                 """
                 private List<Order>? [|_orders|];
                 private Dictionary<string, List<Order>> [|_byCustomer|] = new();
@@ -1439,7 +1443,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_program_without_host_container_or_web_server_is_silent() =>
+    public Task A_program_without_a_host_container_or_web_server_is_not_reported() =>
         new RuleTest { Analyzer = new Spof4001Analyzer(), References = ReferenceBag.FrameworkOnly }.VerifyAsync(
             """
             using System;
@@ -1459,7 +1463,7 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task Grains_keep_their_state_with_the_cluster() =>
+    public Task Grain_state_is_not_reported() =>
         Verify(
             """
             public sealed record Order(Guid Id, decimal Total);
@@ -1478,7 +1482,7 @@ public sealed class Spof4001Tests
             """
         );
 
-    private static readonly string Board = Singleton(
+    private static readonly string Board = CreateSingletonSource(
         """
         private readonly List<Order> {|SPOF4001:_orders|} = new();
 
@@ -1493,14 +1497,14 @@ public sealed class Spof4001Tests
     [InlineData("SPOF4001.min_tier = A")]
     [InlineData("spof.application_kind = client")]
     [InlineData("build_property.IsTestProject = true")]
-    public Task Options_switch_it_off(string option) =>
-        new RuleTest { Analyzer = new Spof4001Analyzer(), Options = [option] }.VerifyAsync(Unmarked(Board));
+    public Task Options_can_suppress_the_diagnostic(string option) =>
+        new RuleTest { Analyzer = new Spof4001Analyzer(), Options = [option] }.VerifyAsync(RemoveMarkup(Board));
 
     [Fact]
     public async Task A_critical_type_is_a_warning_whatever_its_shape()
     {
         await Verify(Board);
-        Assert.Equal(DiagnosticSeverity.Info, await Severity(Board));
+        Assert.Equal(DiagnosticSeverity.Info, await GetSeverityAsync(Board));
         var listed = new RuleTest { Analyzer = new Spof4001Analyzer(), Options = ["SPOF4001.types_critical = Order"] };
         Assert.Equal(DiagnosticSeverity.Warning, Assert.Single(await listed.RunAsync(Board)).Severity);
     }
@@ -1514,11 +1518,11 @@ public sealed class Spof4001Tests
     // ---- the message --------------------------------------------------------------------------------------------------------------
 
     [Fact]
-    public async Task The_message_names_container_element_and_both_sites()
+    public async Task The_message_names_the_collection_the_element_and_both_locations()
     {
         var found = Assert.Single(
             await new RuleTest { Analyzer = new Spof4001Analyzer() }.RunAsync(
-                Singleton(
+                CreateSingletonSource(
                     """
                     private readonly Dictionary<Guid, Order> _orders = new();
 
@@ -1538,10 +1542,10 @@ public sealed class Spof4001Tests
     }
 
     [Fact]
-    public async Task A_suppressed_member_is_silent() =>
+    public async Task A_suppressed_member_is_not_reported() =>
         Assert.Empty(
             await new RuleTest { Analyzer = new Spof4001Analyzer() }.RunAsync(
-                Singleton(
+                CreateSingletonSource(
                     """
                     [System.Diagnostics.CodeAnalysis.SuppressMessage("Reliability", "SPOF4001", Justification = "Orders are read again from the market at start.")]
                     private readonly Dictionary<Guid, Order> _orders = new();
@@ -1552,9 +1556,10 @@ public sealed class Spof4001Tests
             )
         );
 
-    // ---- figures ------------------------------------------------------------------------------------------------------------------
+    // ---- metrics
+    // ------------------------------------------------------------------------------------------------------------------
 
-    private static string Counting(string type, string more, string mark) =>
+    private static string CreateCounterSource(string type, string more, string mark) =>
         $$"""
             using System.Collections.Concurrent;
 
@@ -1576,12 +1581,12 @@ public sealed class Spof4001Tests
             """;
 
     [Fact]
-    public Task Figures_that_are_only_shown_are_no_state() => Verify(Counting("PageStatistics", "", "_counts"));
+    public Task Metrics_that_are_only_displayed_are_not_state() => Verify(CreateCounterSource("PageStatistics", "", "_counts"));
 
     [Fact]
-    public Task Figures_that_decide_are_state() =>
+    public Task Metrics_that_affect_decisions_are_state() =>
         Verify(
-            Counting(
+            CreateCounterSource(
                 "PageStatistics",
                 "    public bool IsBusy(string page) => _counts.TryGetValue(page, out var n) && n > 100;",
                 "[|_counts|]"
@@ -1589,5 +1594,5 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_count_that_nobody_calls_a_figure_is_state() => Verify(Counting("Presence", "", "[|_counts|]"));
+    public Task A_count_that_is_not_named_like_a_metric_is_state() => Verify(CreateCounterSource("Presence", "", "[|_counts|]"));
 }

@@ -12,7 +12,7 @@ public sealed class Spof4001UseTests
     [InlineData(false, "TaskCompletionSource", "_held[correlationId] = given;", "_held[truck].TrySetResult()")]
     [InlineData(true, "List<Action>", "_held.GetOrAdd(truck, _ => new()).AddRange(given);", "_held[truck]")]
     [InlineData(false, "Action", "_held[truck] = given;", "_held[truck]")]
-    public Task What_is_left_for_another_request_is_state(bool isReported, string value, string first, string second) =>
+    public Task Data_kept_for_another_request_is_state(bool isReported, string value, string first, string second) =>
         new RuleTest { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF4001" }.VerifyAsync(
             isReported,
             $$"""
@@ -52,7 +52,7 @@ public sealed class Spof4001UseTests
         true,
         "readonly Dictionary<string, Box> [|_cache|] = []; public void Put(Box b) => _cache[b.Id] = b; public Box Of(string id) => _cache[id];"
     )]
-    public Task What_costs_nothing_when_lost_is_not(bool isReported, string members) =>
+    public Task Data_that_can_be_lost_without_harm_is_not_state(bool isReported, string members) =>
         new RuleTest { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF4001" }.VerifyAsync(
             isReported,
             $$"""
@@ -67,7 +67,7 @@ public sealed class Spof4001UseTests
     [Theory]
     [InlineData(false, "take(new(\"day\"));")]
     [InlineData(true, "while (Console.ReadLine() is { } crew) take(new(crew));")]
-    public Task A_callback_belongs_to_the_start_unless_it_is_called_later(bool isReported, string calls) =>
+    public Task A_callback_is_startup_code_unless_it_is_called_later(bool isReported, string calls) =>
         new RuleTest { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF4001" }.VerifyAsync(
             isReported,
             $$"""

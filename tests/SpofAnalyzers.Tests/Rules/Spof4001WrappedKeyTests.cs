@@ -2,12 +2,12 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>Values that hold the key and little else: what counts is that they are there.</summary>
+/// <summary>Tests values that contain little more than the key, so that only their presence matters.</summary>
 public sealed class Spof4001WrappedKeyTests
 {
     private static RuleTest Rule => new() { Analyzer = new Spof4001Analyzer() };
 
-    private static string Program(string state) =>
+    private static string CreateProgram(string state) =>
         $$"""
             using System.Collections.Concurrent;
             var builder = WebApplication.CreateBuilder(args);
@@ -26,9 +26,9 @@ public sealed class Spof4001WrappedKeyTests
     [Theory]
     [InlineData("_holds.TryAdd(seat, new Reservation(seat, DateTimeOffset.UtcNow))")]
     [InlineData("!_holds.ContainsKey(seat) && (_holds[seat] = new Reservation(seat, DateTimeOffset.UtcNow)) is not null")]
-    public Task A_seat_that_is_held_is_state(string hold) =>
+    public Task A_seat_reservation_is_state(string hold) =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 $$"""
                 private readonly ConcurrentDictionary<string, Reservation> [|_holds|] = new();
                 public bool Hold(string seat) => {{hold}};
@@ -38,9 +38,9 @@ public sealed class Spof4001WrappedKeyTests
         );
 
     [Fact]
-    public Task What_is_computed_from_the_key_is_none() =>
+    public Task A_value_computed_from_the_key_is_not_state() =>
         Rule.VerifyAsync(
-            Program(
+            CreateProgram(
                 """
                 private readonly ConcurrentDictionary<string, Reservation> _parsed = new();
                 public Reservation Hold(string seat)

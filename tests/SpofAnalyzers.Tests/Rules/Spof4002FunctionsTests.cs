@@ -4,12 +4,12 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>The background queue of the framework's documentation, and its relatives.</summary>
+/// <summary>Tests the background task queue from the .NET documentation and its variants.</summary>
 public sealed class Spof4002FunctionsTests
 {
     private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4002" };
 
-    private static string Program(
+    private static string CreateProgram(
         string handler,
         string write = "[|WriteAsync|]",
         string creation = "CreateUnbounded<Func<CancellationToken, ValueTask>>()",
@@ -61,10 +61,10 @@ public sealed class Spof4002FunctionsTests
     [InlineData(
         "var customer = order.Customer; await queue.QueueAsync(token => shop.ShipAsync(new Order(Guid.NewGuid(), customer), token));"
     )]
-    public async Task Functions_that_work_on_an_accepted_item_are_reported_where_they_are_queued(string handler)
+    public async Task Delegates_that_process_an_accepted_item_are_reported_where_they_are_queued(string handler)
     {
-        await Test.VerifyAsync(Program(handler));
-        var found = Assert.Single(await Test.RunAsync(Program(handler)));
+        await Test.VerifyAsync(CreateProgram(handler));
+        var found = Assert.Single(await Test.RunAsync(CreateProgram(handler)));
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.StartsWith("'TaskQueue._work' queues Order in memory.", found.GetMessage(null), StringComparison.Ordinal);
     }
@@ -74,12 +74,13 @@ public sealed class Spof4002FunctionsTests
     [InlineData("await queue.QueueAsync(shop.WarmUpAsync);")]
     [InlineData("await shop.SaveChangesAsync(); await queue.QueueAsync(token => shop.ShipAsync(order, token));")]
     [InlineData("await shop.ShipAsync(order, default);")]
-    public Task Functions_that_can_run_again_are_not(string handler) => Test.VerifyAsync(Program(handler, "WriteAsync"));
+    public Task Delegates_that_can_run_again_are_not_reported(string handler) =>
+        Test.VerifyAsync(CreateProgram(handler, "WriteAsync"));
 
     [Fact]
-    public Task A_queue_that_may_drop_is_not() =>
+    public Task A_queue_that_may_drop_items_is_not_reported() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                 "await queue.QueueAsync(token => shop.ShipAsync(order, token));",
                 "WriteAsync",
                 "CreateBounded<Func<CancellationToken, ValueTask>>(new BoundedChannelOptions(10) { FullMode = BoundedChannelFullMode.DropOldest })"
@@ -87,9 +88,9 @@ public sealed class Spof4002FunctionsTests
         );
 
     [Fact]
-    public Task A_queue_that_no_hosted_service_empties_is_not() =>
+    public Task A_queue_that_no_hosted_service_drains_is_not_reported() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                     "await queue.QueueAsync(token => shop.ShipAsync(order, token));",
                     "WriteAsync",
                     worker: "AddSingleton<QueueWorker>()"

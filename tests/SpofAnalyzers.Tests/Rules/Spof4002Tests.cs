@@ -22,7 +22,7 @@ public sealed class Spof4002Tests
 
     private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4002" };
 
-    private static string Program(string item, string field, string put, string take, string endpoint = "jobs.Put(job);") =>
+    private static string CreateProgram(string item, string field, string put, string take, string endpoint = "jobs.Put(job);") =>
         $$"""
             using System.Collections.Concurrent;
             using System.Threading.Channels;
@@ -75,15 +75,15 @@ public sealed class Spof4002Tests
         "_jobs.[|Enqueue|](job)",
         "return _jobs.TryDequeue(out var job) ? job : null;"
     )]
-    public async Task Work_that_a_hosted_service_takes_out_of_memory_is_a_warning(
+    public async Task An_in_memory_queue_drained_by_a_hosted_service_is_a_warning(
         string item,
         string field,
         string put,
         string take
     )
     {
-        await Test.VerifyAsync(Program(item, field, put, take), Worker);
-        Assert.All(await Test.RunAsync(Program(item, field, put, take), Worker), d =>
+        await Test.VerifyAsync(CreateProgram(item, field, put, take), Worker);
+        Assert.All(await Test.RunAsync(CreateProgram(item, field, put, take), Worker), d =>
             Assert.Equal(DiagnosticSeverity.Warning, d.Severity)
         );
     }
@@ -93,11 +93,11 @@ public sealed class Spof4002Tests
     [InlineData("Login", DiagnosticSeverity.Warning)]
     [InlineData("LogEntry", DiagnosticSeverity.Info)]
     [InlineData("RequestMetrics", DiagnosticSeverity.Info)]
-    public async Task The_loss_of_telemetry_is_only_information(string item, DiagnosticSeverity severity)
+    public async Task A_telemetry_queue_has_info_severity(string item, DiagnosticSeverity severity)
     {
         var found = Assert.Single(
             await Test.RunAsync(
-                Program(
+                CreateProgram(
                     item,
                     $"ConcurrentQueue<{item}> _jobs = new()",
                     "_jobs.Enqueue(job)",
@@ -114,7 +114,7 @@ public sealed class Spof4002Tests
         Assert.Equal(2, found.AdditionalLocations.Count);
     }
 
-    private static string Injected(string creation, string filler) =>
+    private static string CreateInjectedChannelProgram(string creation, string filler) =>
         $$"""
             using System.Threading.Channels;
             using Microsoft.AspNetCore.Mvc;
@@ -155,18 +155,18 @@ public sealed class Spof4002Tests
     [InlineData("builder.Services.AddSingleton(Channel.CreateUnbounded<Order>());")]
     [InlineData("builder.Services.AddSingleton(_ => Channel.CreateBounded<Order>(100));")]
     [InlineData("var orders = Channel.CreateUnbounded<Order>(); builder.Services.AddSingleton(orders);")]
-    public Task A_channel_that_the_container_hands_out_is_reported_where_it_is_filled(string creation) =>
-        Test.VerifyAsync(Injected(creation, Controller.Replace("WRITE", "[|WriteAsync|]")));
+    public Task An_injected_channel_is_reported_where_it_is_written(string creation) =>
+        Test.VerifyAsync(CreateInjectedChannelProgram(creation, Controller.Replace("WRITE", "[|WriteAsync|]")));
 
     [Theory]
     [InlineData(
         "builder.Services.AddSingleton(Channel.CreateBounded<Order>(new BoundedChannelOptions(100) { FullMode = BoundedChannelFullMode.DropOldest }));"
     )]
     [InlineData("builder.Services.AddSingleton(Channel.CreateUnbounded<string>());")]
-    public Task Other_injected_channels_are_not(string creation) =>
-        Test.VerifyAsync(Injected(creation, Controller.Replace("WRITE", "WriteAsync")));
+    public Task Other_injected_channels_are_not_reported(string creation) =>
+        Test.VerifyAsync(CreateInjectedChannelProgram(creation, Controller.Replace("WRITE", "WriteAsync")));
 
-    private static string Handler(string body) =>
+    private static string CreateHandlerProgram(string body) =>
         $$"""
             using Microsoft.AspNetCore.Mvc;
             public sealed record Receipt(Guid Id, string Email);
@@ -192,17 +192,17 @@ public sealed class Spof4002Tests
     [InlineData("_ = Task.[|Run|](() => mailer.SendAsync(receipt));")]
     [InlineData("#pragma warning disable CS4014\nTask.[|Run|](async () => await mailer.SendAsync(receipt));")]
     [InlineData("var copy = receipt with { Email = \"\" }; _ = Task.[|Run|](() => mailer.SendAsync(copy));")]
-    public Task A_task_that_outlives_the_request_is_reported(string body) => Test.VerifyAsync(Host, Handler(body));
+    public Task A_task_that_outlives_the_request_is_reported(string body) => Test.VerifyAsync(Host, CreateHandlerProgram(body));
 
     [Theory]
     [InlineData("await Task.Run(() => mailer.SendAsync(receipt));")]
     [InlineData("await repository.AddAsync(receipt); _ = Task.Run(() => mailer.SendAsync(receipt));")]
     [InlineData("_ = Task.Run(() => Console.WriteLine(\"done\"));")]
     [InlineData("var sending = Task.Run(() => mailer.SendAsync(receipt)); await sending;")]
-    public Task Other_tasks_are_not(string body) => Test.VerifyAsync(Host, Handler(body));
+    public Task Other_tasks_are_not_reported(string body) => Test.VerifyAsync(Host, CreateHandlerProgram(body));
 
     [Fact]
-    public Task A_task_of_an_endpoint_is_reported_and_one_of_the_start_is_not() =>
+    public Task A_task_started_by_an_endpoint_is_reported_but_a_startup_task_is_not() =>
         Test.VerifyAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
@@ -219,16 +219,16 @@ public sealed class Spof4002Tests
     private const string Dequeue = "return _jobs.TryDequeue(out var job) ? job : null;";
 
     [Fact]
-    public Task Work_that_was_saved_first_is_not() =>
+    public Task Work_that_was_saved_first_is_not_reported() =>
         Test.VerifyAsync(
-            Program("Job", "ConcurrentQueue<Job> _jobs = new()", Enqueue, Dequeue, "store.Save(job); jobs.Put(job);"),
+            CreateProgram("Job", "ConcurrentQueue<Job> _jobs = new()", Enqueue, Dequeue, "store.Save(job); jobs.Put(job);"),
             Worker
         );
 
     [Fact]
-    public Task Work_that_is_saved_by_some_only_is_reported() =>
+    public Task Work_that_only_some_callers_save_is_reported() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                 "Job",
                 "ConcurrentQueue<Job> _jobs = new()",
                 "_jobs.[|Enqueue|](job)",
@@ -240,9 +240,9 @@ public sealed class Spof4002Tests
         );
 
     [Fact]
-    public Task A_channel_that_drops_what_does_not_fit_is_not() =>
+    public Task A_channel_that_drops_items_when_full_is_not_reported() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                 "Job",
                 "Channel<Job> _jobs = Channel.CreateBounded<Job>(new BoundedChannelOptions(9) { FullMode = BoundedChannelFullMode.DropOldest })",
                 "_jobs.Writer.TryWrite(job)",
@@ -252,16 +252,16 @@ public sealed class Spof4002Tests
         );
 
     [Fact]
-    public Task A_queue_that_no_hosted_service_empties_is_another_matter() =>
+    public Task A_queue_that_no_hosted_service_drains_is_left_to_another_rule() =>
         Test.VerifyAsync(
-            Program("Job", "ConcurrentQueue<Job> _jobs = new()", Enqueue, Dequeue)
+            CreateProgram("Job", "ConcurrentQueue<Job> _jobs = new()", Enqueue, Dequeue)
                 .Replace("builder.Services.AddHostedService<JobWorker>();", "")
         );
 
     [Fact]
-    public Task Plain_values_are_no_work() =>
+    public Task Plain_values_are_not_work_items() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                 "Job",
                 "ConcurrentQueue<int> _jobs = new()",
                 "_jobs.Enqueue(job.Payload.Length)",
@@ -271,7 +271,7 @@ public sealed class Spof4002Tests
         );
 
     [Fact]
-    public Task A_pipeline_inside_of_one_method_is_not() =>
+    public Task A_pipeline_within_one_method_is_not_reported() =>
         Test.VerifyAsync(
             """
             using System.Threading.Channels;

@@ -30,7 +30,7 @@ public sealed class Spof4003Tests
         }
         """;
 
-    private static string Program(string services, string app = "app.UseSession();", string types = "") =>
+    private static string CreateProgram(string services, string app = "app.UseSession();", string types = "") =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             {{services}}
@@ -56,10 +56,10 @@ public sealed class Spof4003Tests
         "if (builder.Environment.IsDevelopment()) { builder.Services.AddDistributedMemoryCache(); } builder.Services.AddRazorPages(); builder.Services.[|AddSession|]();"
     )]
     [InlineData("builder.Services.AddDistributedMemoryCache(o => o.SizeLimit = 1000); builder.Services.[|AddSession|]();")]
-    public Task Sessions_in_the_memory_cache_are_reported(string services) => Test.VerifyAsync(Program(services));
+    public Task Sessions_in_the_memory_cache_are_reported(string services) => Test.VerifyAsync(CreateProgram(services));
 
     [Fact]
-    public Task A_start_up_class_is_read_too() =>
+    public Task A_Startup_class_is_analyzed() =>
         Test.VerifyAsync(
             """
             public class Startup
@@ -80,7 +80,7 @@ public sealed class Spof4003Tests
     [Fact]
     public Task The_memory_cache_may_be_registered_in_another_file() =>
         Test.VerifyAsync(
-            Program("builder.Services.AddStores(); builder.Services.[|AddSession|]();"),
+            CreateProgram("builder.Services.AddStores(); builder.Services.[|AddSession|]();"),
             "static class Stores { public static void AddStores(this IServiceCollection services) => services.AddDistributedMemoryCache(); }"
         );
 
@@ -108,16 +108,16 @@ public sealed class Spof4003Tests
     )]
     [InlineData("builder.Services.AddControllers(); builder.Services.AddSession();")]
     [InlineData("builder.Services.AddRazorPages();")]
-    public Task Other_sessions_are_not(string services) => Test.VerifyAsync(Program(services));
+    public Task Other_sessions_are_not_reported(string services) => Test.VerifyAsync(CreateProgram(services));
 
     [Fact]
-    public Task A_session_that_no_request_opens_is_not() =>
-        Test.VerifyAsync(Program("builder.Services.AddRazorPages(); builder.Services.AddSession();", app: ""));
+    public Task A_session_that_no_request_opens_is_not_reported() =>
+        Test.VerifyAsync(CreateProgram("builder.Services.AddRazorPages(); builder.Services.AddSession();", app: ""));
 
     [Fact]
-    public Task A_cache_of_ones_own_is_another_cache() =>
+    public Task A_custom_cache_is_not_treated_as_the_memory_cache() =>
         Test.VerifyAsync(
-            Program("builder.Services.AddRazorPages(); builder.Services.AddSession();"),
+            CreateProgram("builder.Services.AddRazorPages(); builder.Services.AddSession();"),
             """
             using Microsoft.Extensions.Caching.Distributed;
             abstract class TableCache : IDistributedCache
@@ -134,9 +134,9 @@ public sealed class Spof4003Tests
             """
         );
 
-    /// <summary>The call leads into another project, whose source names the contract.</summary>
+    /// <summary>The called method is in another project, whose source refers to the cache interface.</summary>
     [Fact]
-    public Task A_set_up_in_another_project_may_register_a_cache() =>
+    public Task A_setup_method_in_another_project_may_register_a_cache() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -144,32 +144,32 @@ public sealed class Spof4003Tests
             Libraries = [("Shop.Shared", SharedSetup)],
         }.VerifyAsync(
             "using Shop.Shared;\n"
-                + Program("builder.Services.AddShared(); builder.Services.AddRazorPages(); builder.Services.AddSession();")
+                + CreateProgram("builder.Services.AddShared(); builder.Services.AddRazorPages(); builder.Services.AddSession();")
         );
 
     [Fact]
-    public Task A_set_up_that_has_nothing_to_do_with_caches_hides_nothing() =>
+    public Task A_setup_method_unrelated_to_caches_does_not_suppress_the_diagnostic() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF4003",
             Libraries = [("Shop.Docs", HarmlessSetup)],
         }.VerifyAsync(
-            Program("builder.Services.AddDocs(); builder.Services.AddRazorPages(); builder.Services.[|AddSession|]();")
+            CreateProgram("builder.Services.AddDocs(); builder.Services.AddRazorPages(); builder.Services.[|AddSession|]();")
         );
 
-    /// <summary>A library that was built shows only what it refers to: the caching library, or not.</summary>
+    /// <summary>For a compiled library, the rule can only check whether it references the caching library.</summary>
     [Theory]
     [InlineData("services.AddStackExchangeRedisCache(o => { })", "AddSession")]
     [InlineData("services", "[|AddSession|]")]
-    public Task A_set_up_in_a_built_library_may_register_a_cache_if_it_knows_one(string body, string expected) =>
+    public Task A_setup_method_in_a_compiled_library_may_register_a_cache_if_it_references_one(string body, string expected) =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF4003",
             More =
             [
-                Built(
+                CompileLibrary(
                     $$"""
                     using Microsoft.Extensions.DependencyInjection;
                     public static class Platform { public static IServiceCollection AddPlatform(this IServiceCollection services) => {{body}}; }
@@ -177,10 +177,10 @@ public sealed class Spof4003Tests
                 ),
             ],
         }.VerifyAsync(
-            Program($"builder.Services.AddPlatform(); builder.Services.AddRazorPages(); builder.Services.{expected}();")
+            CreateProgram($"builder.Services.AddPlatform(); builder.Services.AddRazorPages(); builder.Services.{expected}();")
         );
 
-    private static PortableExecutableReference Built(string source)
+    private static PortableExecutableReference CompileLibrary(string source)
     {
         using var stream = new MemoryStream();
         Assert.True(
@@ -198,9 +198,11 @@ public sealed class Spof4003Tests
     }
 
     [Fact]
-    public async Task A_memory_cache_without_sessions_is_worth_a_look()
+    public async Task A_memory_cache_without_sessions_is_a_suggestion()
     {
-        var found = Assert.Single(await Test.RunAsync(Program("builder.Services.[|AddDistributedMemoryCache|]();", app: "")));
+        var found = Assert.Single(
+            await Test.RunAsync(CreateProgram("builder.Services.[|AddDistributedMemoryCache|]();", app: ""))
+        );
         Assert.Equal(
             (
                 DiagnosticSeverity.Info,
@@ -212,10 +214,10 @@ public sealed class Spof4003Tests
     }
 
     [Fact]
-    public async Task The_message_says_who_registers_the_cache()
+    public async Task The_message_names_the_call_that_registers_the_cache()
     {
         var found = Assert.Single(
-            await Test.RunAsync(Program("builder.Services.AddRazorPages(); builder.Services.[|AddSession|]();"))
+            await Test.RunAsync(CreateProgram("builder.Services.AddRazorPages(); builder.Services.[|AddSession|]();"))
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.Contains("'AddSession' keeps sessions in memory (via 'AddRazorPages')", found.GetMessage());
@@ -240,13 +242,13 @@ public sealed class Spof4003Tests
         "var configuration = builder.Configuration; var services = builder.Services; services.AddStackExchangeRedisCache(options => options.Configuration = configuration.GetConnectionString(\"Redis\")); services.AddSession();"
     )]
     public Task The_fix_registers_Redis(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof4003CodeFix>("SPOF4003").VerifyAsync(Program(before), Program(after));
+        new FixTest<DefaultRulesAnalyzer, Spof4003CodeFix>("SPOF4003").VerifyAsync(CreateProgram(before), CreateProgram(after));
 
     [Fact]
-    public Task The_fix_of_a_cache_without_sessions_replaces_it() =>
+    public Task The_fix_replaces_a_memory_cache_without_sessions() =>
         new FixTest<DefaultRulesAnalyzer, Spof4003CodeFix>("SPOF4003").VerifyAsync(
-            Program("builder.Services.[|AddDistributedMemoryCache|]();", app: ""),
-            Program(
+            CreateProgram("builder.Services.[|AddDistributedMemoryCache|]();", app: ""),
+            CreateProgram(
                 "builder.Services.AddStackExchangeRedisCache(options => options.Configuration = builder.Configuration.GetConnectionString(\"Redis\"));",
                 app: ""
             )
@@ -269,7 +271,7 @@ public sealed class Spof4003Tests
         false,
         "if (args.Length == 0) services.[|AddDistributedMemoryCache|](); services.AddStackExchangeRedisCache(_ => { });"
     )]
-    public Task Memory_in_one_arm_is_reported_there(bool isReported, string choice) =>
+    public Task A_memory_cache_in_one_branch_is_reported_in_that_branch(bool isReported, string choice) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4003" }.VerifyAsync(
             isReported,
             $$"""
@@ -284,9 +286,9 @@ public sealed class Spof4003Tests
     [Theory]
     [InlineData("HttpContext.Session.Id", DiagnosticSeverity.Warning)]
     [InlineData("HttpContext.TraceIdentifier", DiagnosticSeverity.Info)]
-    public async Task A_session_that_no_page_names_is_a_note(string answer, DiagnosticSeverity severity)
+    public async Task A_session_that_no_page_references_is_a_note(string answer, DiagnosticSeverity severity)
     {
-        var program = Program(
+        var program = CreateProgram(
             "builder.Services.AddDistributedMemoryCache().AddSession();",
             types: $"class Home : Microsoft.AspNetCore.Mvc.Controller {{ public string Index() => {answer}; }}"
         );

@@ -9,7 +9,7 @@ public sealed class Spof4004Tests
     private const string Usings =
         "using Microsoft.AspNetCore.DataProtection;\nusing Microsoft.AspNetCore.DataProtection.KeyManagement;\n";
 
-    private static string Program(string services) =>
+    private static string CreateProgram(string services) =>
         Usings
         + $$"""
             var builder = WebApplication.CreateBuilder(args);
@@ -38,10 +38,10 @@ public sealed class Spof4004Tests
     [InlineData(
         "builder.Services.AddDataProtection().[|PersistKeysToFileSystem|](new DirectoryInfo(builder.Configuration[\"Keys\"]!)); builder.Services.AddRazorPages();"
     )]
-    public async Task Keys_that_one_machine_keeps_are_worth_a_look(string services)
+    public async Task Keys_stored_on_one_machine_are_a_suggestion(string services)
     {
-        await Test.VerifyAsync(Program(services));
-        Assert.All(await Test.RunAsync(Program(services)), d => Assert.Equal(DiagnosticSeverity.Info, d.Severity));
+        await Test.VerifyAsync(CreateProgram(services));
+        Assert.All(await Test.RunAsync(CreateProgram(services)), d => Assert.Equal(DiagnosticSeverity.Info, d.Severity));
     }
 
     [Theory]
@@ -49,10 +49,10 @@ public sealed class Spof4004Tests
     [InlineData(
         "builder.Services.AddRazorPages(); var keys = builder.Services.AddDataProtection(); keys.[|UseEphemeralDataProtectionProvider|]();"
     )]
-    public async Task Keys_that_live_as_long_as_the_process_are_warned_of(string services)
+    public async Task Ephemeral_keys_are_a_warning(string services)
     {
-        await Test.VerifyAsync(Program(services));
-        Assert.Equal(DiagnosticSeverity.Warning, Assert.Single(await Test.RunAsync(Program(services))).Severity);
+        await Test.VerifyAsync(CreateProgram(services));
+        Assert.Equal(DiagnosticSeverity.Warning, Assert.Single(await Test.RunAsync(CreateProgram(services))).Severity);
     }
 
     [Fact]
@@ -62,7 +62,9 @@ public sealed class Spof4004Tests
             Assert
                 .Single(
                     await Test.RunAsync(
-                        Program("builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo(\"/keys\"));")
+                        CreateProgram(
+                            "builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo(\"/keys\"));"
+                        )
                     )
                 )
                 .GetMessage()
@@ -95,19 +97,20 @@ public sealed class Spof4004Tests
     [InlineData(
         "var keys = builder.Services.AddDataProtection(); if (!builder.Environment.IsProduction()) { keys.PersistKeysToFileSystem(new DirectoryInfo(\"/keys\")); } else { keys.PersistKeysToStackExchangeRedis(() => null!, \"keys\"); }"
     )]
-    public Task Shared_keys_and_applications_without_cookies_are_not(string services) => Test.VerifyAsync(Program(services));
+    public Task Shared_keys_and_applications_without_cookies_are_not_reported(string services) =>
+        Test.VerifyAsync(CreateProgram(services));
 
     [Fact]
-    public Task A_key_directory_of_the_configuration_counts() =>
+    public Task A_key_directory_from_configuration_is_recognized() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF4004",
             AdditionalFiles = [("appsettings.json", """{ "ReadOnlyDataProtectionKeyDirectory": "/keys" }""")],
-        }.VerifyAsync(Program("builder.Services.AddRazorPages();"));
+        }.VerifyAsync(CreateProgram("builder.Services.AddRazorPages();"));
 
     [Fact]
-    public Task Keys_that_another_project_configures_are_not_judged() =>
+    public Task Keys_that_another_project_configures_are_not_analyzed() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -125,12 +128,12 @@ public sealed class Spof4004Tests
                     """
                 ),
             ],
-        }.VerifyAsync(Program("builder.Services.AddDefaults(); builder.Services.AddRazorPages();"));
+        }.VerifyAsync(CreateProgram("builder.Services.AddDefaults(); builder.Services.AddRazorPages();"));
 
     [Fact]
     public Task Keys_may_be_configured_in_another_file() =>
         Test.VerifyAsync(
-            Program("builder.Services.AddKeys(); builder.Services.AddRazorPages();"),
+            CreateProgram("builder.Services.AddKeys(); builder.Services.AddRazorPages();"),
             """
             using Microsoft.AspNetCore.DataProtection;
             static class Keys
@@ -153,7 +156,7 @@ public sealed class Spof4004Tests
         false,
         "class Maker : Microsoft.EntityFrameworkCore.Design.IDesignTimeDbContextFactory<DbContext> { public DbContext CreateDbContext(string[] a) { new ServiceCollection().AddDataProtection(); return null!; } }"
     )]
-    public Task Keys_count_where_production_uses_them(bool isReported, string code) =>
+    public Task Keys_are_analyzed_where_production_uses_them(bool isReported, string code) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4004" }.VerifyAsync(
             isReported,
             $$"""

@@ -10,7 +10,7 @@ public sealed class Spof4005Tests
     private const string Hub =
         "using Microsoft.AspNetCore.SignalR; class Prices : Hub { public Task Tell(string text) => Clients.All.SendAsync(\"told\", text); }";
 
-    private static string Program(string services, string app = "") =>
+    private static string CreateProgram(string services, string app = "") =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             {{services}}
@@ -31,10 +31,11 @@ public sealed class Spof4005Tests
     [InlineData("builder.Services.AddRazorComponents().[|AddInteractiveServerComponents|]();")]
     [InlineData("builder.Services.[|AddServerSideBlazor|]().AddCircuitOptions(o => { });")]
     [InlineData("builder.Services.AddStackExchangeRedisCache(o => { }); builder.Services.[|AddSignalR|]();")]
-    public Task Hubs_and_circuits_without_a_backplane_are_reported(string services) => Test.VerifyAsync(Program(services), Hub);
+    public Task Hubs_and_circuits_without_a_backplane_are_reported(string services) =>
+        Test.VerifyAsync(CreateProgram(services), Hub);
 
     [Fact]
-    public Task A_start_up_class_is_read_too() =>
+    public Task A_Startup_class_is_analyzed() =>
         Test.VerifyAsync(
             """
             public class Startup
@@ -48,9 +49,9 @@ public sealed class Spof4005Tests
         );
 
     [Fact]
-    public Task A_hub_context_sends_from_outside_of_hubs() =>
+    public Task Sending_through_a_hub_context_outside_a_hub_is_recognized() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                     "builder.Services.[|AddSignalR|]();",
                     "app.MapPost(\"/tell\", (IHubContext<Echo> hub) => hub.Clients.All.SendAsync(\"told\"));"
                 )
@@ -74,9 +75,9 @@ public sealed class Spof4005Tests
     [InlineData(
         "builder.Services.AddRazorComponents().AddInteractiveServerComponents(); builder.Services.AddSignalR().AddAzureSignalR();"
     )]
-    public Task Others_are_not(string services) =>
+    public Task Other_SignalR_configurations_are_not_reported(string services) =>
         Test.VerifyAsync(
-            Program(services),
+            CreateProgram(services),
             Hub,
             """
             static class Backplanes
@@ -90,16 +91,19 @@ public sealed class Spof4005Tests
         );
 
     [Fact]
-    public Task Hubs_that_answer_the_caller_alone_need_none() =>
+    public Task Hubs_that_respond_only_to_the_caller_need_no_backplane() =>
         Test.VerifyAsync(
-            Program("builder.Services.AddSignalR();"),
+            CreateProgram("builder.Services.AddSignalR();"),
             "using Microsoft.AspNetCore.SignalR; class Quotes : Hub { public Task Ask(string name) => Clients.Caller.SendAsync(\"quote\", name.Length); }"
         );
 
     [Fact]
-    public async Task Circuits_are_told_another_thing_than_hubs()
+    public async Task Circuits_and_hubs_have_different_messages()
     {
-        var found = await Test.RunAsync(Program("builder.Services.AddSignalR(); builder.Services.AddServerSideBlazor();"), Hub);
+        var found = await Test.RunAsync(
+            CreateProgram("builder.Services.AddSignalR(); builder.Services.AddServerSideBlazor();"),
+            Hub
+        );
         Assert.Equal([DiagnosticSeverity.Warning, DiagnosticSeverity.Info], found.Select(d => d.Severity));
         Assert.Contains("has no backplane", found[0].GetMessage());
         Assert.Contains("sticky sessions", found[1].GetMessage());
@@ -124,5 +128,5 @@ public sealed class Spof4005Tests
     )]
     [InlineData("builder.Services.[|AddServerSideBlazor|]();", "builder.Services.[|AddServerSideBlazor|]();")]
     public Task The_fix_adds_the_Redis_backplane(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof4005CodeFix>("SPOF4005").VerifyAsync(Program(before), Program(after));
+        new FixTest<DefaultRulesAnalyzer, Spof4005CodeFix>("SPOF4005").VerifyAsync(CreateProgram(before), CreateProgram(after));
 }

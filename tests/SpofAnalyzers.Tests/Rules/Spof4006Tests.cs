@@ -26,7 +26,7 @@ public sealed class Spof4006Tests
         namespace Hangfire.InMemory { public class InMemoryStorage : JobStorage { } }
         """;
 
-    private static string Program(string services, string types = "") =>
+    private static string CreateProgram(string services, string types = "") =>
         $$"""
             using Quartz;
             using Hangfire;
@@ -57,20 +57,20 @@ public sealed class Spof4006Tests
     [InlineData("if (args.Length == 0) { builder.Services.AddHangfire(c => c.[|UseInMemoryStorage|]()); }")]
     [InlineData("builder.Services.AddQuartz(q => q.[|UseInMemoryStore|]());")]
     [InlineData("builder.Services.AddQuartz(q => { q.SchedulerId = \"a\"; q.[|UseInMemoryStore|](); });")]
-    public async Task Stores_that_are_chosen_in_memory_are_warned_of(string services)
+    public async Task Explicit_in_memory_stores_are_a_warning(string services)
     {
-        await Test.VerifyAsync(Program(services));
-        Assert.All(await Test.RunAsync(Program(services)), d => Assert.Equal(DiagnosticSeverity.Warning, d.Severity));
+        await Test.VerifyAsync(CreateProgram(services));
+        Assert.All(await Test.RunAsync(CreateProgram(services)), d => Assert.Equal(DiagnosticSeverity.Warning, d.Severity));
     }
 
     [Theory]
     [InlineData("builder.Services.[|AddQuartz|]();")]
     [InlineData("builder.Services.[|AddQuartz|](q => q.AddJob<SendInvoices>(j => j.WithIdentity(\"invoices\")));")]
     [InlineData("builder.Services.[|AddQuartz|](q => { q.AddJob<SendInvoices>(j => { }); q.AddJob<PriceRefresh>(j => { }); });")]
-    public async Task Quartz_without_a_store_is_worth_a_look(string services)
+    public async Task Quartz_without_a_store_is_a_suggestion(string services)
     {
-        await Test.VerifyAsync(Program(services));
-        Assert.All(await Test.RunAsync(Program(services)), d => Assert.Equal(DiagnosticSeverity.Info, d.Severity));
+        await Test.VerifyAsync(CreateProgram(services));
+        Assert.All(await Test.RunAsync(CreateProgram(services)), d => Assert.Equal(DiagnosticSeverity.Info, d.Severity));
     }
 
     [Theory]
@@ -97,10 +97,10 @@ public sealed class Spof4006Tests
     [InlineData(
         "builder.Services.AddQuartz(q => q.SetProperty(\"quartz.jobStore.type\", \"Quartz.Impl.AdoJobStore.JobStoreTX, Quartz\"));"
     )]
-    public Task Other_stores_are_not(string services) => Test.VerifyAsync(Program(services));
+    public Task Other_stores_are_not_reported(string services) => Test.VerifyAsync(CreateProgram(services));
 
     [Fact]
-    public Task A_store_of_the_configuration_counts() =>
+    public Task A_store_from_configuration_is_recognized() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -113,12 +113,14 @@ public sealed class Spof4006Tests
                     """{ "Quartz": { "quartz.jobStore.type": "Quartz.Impl.AdoJobStore.JobStoreTX, Quartz" } }"""
                 ),
             ],
-        }.VerifyAsync(Program("builder.Services.AddQuartz();"));
+        }.VerifyAsync(CreateProgram("builder.Services.AddQuartz();"));
 
     [Fact]
     public async Task The_message_names_the_scheduler_and_what_is_lost() =>
         Assert.Equal(
             "Hangfire keeps its jobs in process memory ('UseInMemoryStorage'). Enqueued and scheduled jobs are lost on restart. Use persistent storage (for example, package Hangfire.SqlServer).",
-            Assert.Single(await Test.RunAsync(Program("builder.Services.AddHangfire(c => c.UseInMemoryStorage());"))).GetMessage()
+            Assert
+                .Single(await Test.RunAsync(CreateProgram("builder.Services.AddHangfire(c => c.UseInMemoryStorage());")))
+                .GetMessage()
         );
 }

@@ -35,7 +35,7 @@ public sealed class Spof4007Tests
         }
         """;
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using System.Net;
             using Akka.Cluster.Hosting;
@@ -52,7 +52,7 @@ public sealed class Spof4007Tests
             }
             """;
 
-    private static string Silo(string calls) => Program($"builder.Host.UseOrleans(silo => {{ {calls} }});");
+    private static string CreateSiloSource(string calls) => CreateProgram($"builder.Host.UseOrleans(silo => {{ {calls} }});");
 
     private static RuleTest Test =>
         new()
@@ -72,7 +72,7 @@ public sealed class Spof4007Tests
     [InlineData("silo.[|AddMemoryStreams|](\"events\");")]
     [InlineData("silo.UseRedisClustering(\"cache\").[|AddMemoryGrainStorage|](\"carts\");")]
     [InlineData("silo.[|UseLocalhostClustering|]().[|AddMemoryGrainStorageAsDefault|]().[|AddMemoryStreams|](\"events\");")]
-    public Task Development_providers_of_a_silo_are_reported(string calls) => Test.VerifyAsync(Silo(calls));
+    public Task Development_providers_of_a_silo_are_reported(string calls) => Test.VerifyAsync(CreateSiloSource(calls));
 
     [Theory]
     [InlineData("builder.Host.UseOrleansClient(client => client.[|UseLocalhostClustering|]());")]
@@ -84,12 +84,15 @@ public sealed class Spof4007Tests
         "builder.Services.WithClustering(new ClusterOptions { SeedNodes = [|new[] { \"akka.tcp://shop@seed-1:4053\" }|] });"
     )]
     [InlineData("var options = new ClusterOptions(); options.SeedNodes = [|[\"akka.tcp://shop@seed-1:4053\"]|];")]
-    public Task One_gateway_one_seed_and_the_AppHost_are_reported(string statements) => Test.VerifyAsync(Program(statements));
+    public Task One_gateway_one_seed_and_the_AppHost_are_reported(string statements) =>
+        Test.VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public async Task Grains_that_are_a_cache_are_worth_a_look()
+    public async Task Grains_used_as_a_cache_are_a_suggestion()
     {
-        var found = await Test.RunAsync(Silo("silo.UseRedisClustering(\"cache\").AddMemoryGrainStorage(\"priceCache\");"));
+        var found = await Test.RunAsync(
+            CreateSiloSource("silo.UseRedisClustering(\"cache\").AddMemoryGrainStorage(\"priceCache\");")
+        );
         Assert.Equal(DiagnosticSeverity.Info, Assert.Single(found).Severity);
     }
 
@@ -102,12 +105,14 @@ public sealed class Spof4007Tests
     [InlineData("if (args.Length > 0) { silo.UseLocalhostClustering(); } else { silo.UseRedisClustering(\"cache\"); }")]
     [InlineData("var useInMemory = args.Length > 0; if (useInMemory) { silo.AddMemoryGrainStorage(\"carts\"); }")]
     [InlineData("silo.Tidy();")]
-    public Task Real_providers_and_choices_are_not(string calls) => Test.VerifyAsync(Silo(calls));
+    public Task Production_and_conditional_providers_are_not_reported(string calls) => Test.VerifyAsync(CreateSiloSource(calls));
 
     [Fact]
-    public Task A_storage_that_is_registered_again_under_the_name_is_not() =>
+    public Task A_storage_registered_again_under_the_same_name_is_not_reported() =>
         Test.VerifyAsync(
-            Silo("silo.AddMemoryGrainStorage(\"carts\").AddTableGrainStorage(\"carts\").[|AddMemoryGrainStorage|](\"orders\");"),
+            CreateSiloSource(
+                "silo.AddMemoryGrainStorage(\"carts\").AddTableGrainStorage(\"carts\").[|AddMemoryGrainStorage|](\"orders\");"
+            ),
             """
             static class Storages
             {
@@ -137,12 +142,12 @@ public sealed class Spof4007Tests
     [InlineData(
         "if (builder.Environment.IsDevelopment()) { builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@localhost:4053\" } }); }"
     )]
-    public Task Several_gateways_and_seeds_are_not(string statements) => Test.VerifyAsync(Program(statements));
+    public Task Several_gateways_and_seeds_are_not_reported(string statements) => Test.VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public Task A_method_of_that_name_of_ones_own_is_not() =>
+    public Task A_user_defined_method_with_the_same_name_is_not_reported() =>
         Test.VerifyAsync(
-            Program("builder.UseLocalhostClustering();"),
+            CreateProgram("builder.UseLocalhostClustering();"),
             "static class Own { public static void UseLocalhostClustering(this WebApplicationBuilder builder) { } }"
         );
 }

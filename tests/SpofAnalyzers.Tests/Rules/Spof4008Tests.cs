@@ -57,7 +57,7 @@ public sealed class Spof4008Tests
         class OrderMachine : MassTransit.MassTransitStateMachine<OrderState> { }
         """;
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             using MassTransit;
             using NServiceBus;
@@ -67,7 +67,8 @@ public sealed class Spof4008Tests
             builder.Build().Run();
             """;
 
-    private static string MassTransit(string calls) => Program($"builder.Services.AddMassTransit(bus => {{ {calls} }});");
+    private static string CreateMassTransitSource(string calls) =>
+        CreateProgram($"builder.Services.AddMassTransit(bus => {{ {calls} }});");
 
     private static RuleTest Test =>
         new()
@@ -83,8 +84,8 @@ public sealed class Spof4008Tests
     [InlineData("if (args.Length > 0) { bus.AddSagaStateMachine<OrderMachine, OrderState>().[|InMemoryRepository|](); }")]
     [InlineData("bus.[|SetInMemorySagaRepositoryProvider|](); bus.AddSagaStateMachine<OrderMachine, OrderState>();")]
     [InlineData("bus.[|AddInMemoryInboxOutbox|]();")]
-    public Task Sagas_and_outboxes_of_MassTransit_in_memory_are_reported(string calls) =>
-        Test.VerifyAsync(MassTransit(calls), Saga);
+    public Task In_memory_MassTransit_sagas_and_outboxes_are_reported(string calls) =>
+        Test.VerifyAsync(CreateMassTransitSource(calls), Saga);
 
     [Theory]
     [InlineData("var endpoint = new EndpointConfiguration(\"shop\"); endpoint.[|UsePersistence<NonDurablePersistence>|]();")]
@@ -94,7 +95,7 @@ public sealed class Spof4008Tests
     [InlineData("builder.Services.[|AddSingleton<IOutboxRepository>|](new InMemoryOutboxRepository());")]
     [InlineData("builder.Services.[|AddSingleton<IOutboxRepository>|](_ => new InMemoryOutboxRepository());")]
     [InlineData("builder.Services.[|TryAddSingleton<IOutboxRepository, InMemoryOutboxRepository>|]();")]
-    public Task Other_stores_in_memory_are_reported(string statements) => Test.VerifyAsync(Program(statements), Store);
+    public Task Other_stores_in_memory_are_reported(string statements) => Test.VerifyAsync(CreateProgram(statements), Store);
 
     [Theory]
     [InlineData("bus.UsingInMemory((context, configurator) => configurator.UseInMemoryOutbox(context));")]
@@ -109,9 +110,9 @@ public sealed class Spof4008Tests
     )]
     [InlineData("bus.SetInMemorySagaRepositoryProvider();")]
     [InlineData("var useInMemory = args.Length > 0; if (useInMemory) { bus.AddInMemoryInboxOutbox(); }")]
-    public Task Other_buses_are_not(string calls) =>
+    public Task Other_buses_are_not_reported(string calls) =>
         Test.VerifyAsync(
-            MassTransit(calls),
+            CreateMassTransitSource(calls),
             Saga,
             "static class Table { public static void TableRepository<T>(this MassTransit.ISagaRegistrationConfigurator<T> saga) where T : class, MassTransit.ISaga { } }".Replace(
                 "TableRepository",
@@ -134,12 +135,12 @@ public sealed class Spof4008Tests
         "if (args.Length > 0) { builder.Services.AddSingleton<IOutboxRepository, InMemoryOutboxRepository>(); } else { builder.Services.AddSingleton<IOutboxRepository, TableOutboxRepository>(); }"
     )]
     [InlineData("builder.Services.AddSingleton<InMemoryOutboxRepository>();")]
-    public Task Other_stores_are_not(string statements) => Test.VerifyAsync(Program(statements), Store);
+    public Task Other_stores_are_not_reported(string statements) => Test.VerifyAsync(CreateProgram(statements), Store);
 
     [Fact]
-    public Task The_harness_of_a_test_is_not() =>
+    public Task A_test_harness_is_not_reported() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                 "builder.Services.AddMassTransitTestHarness(bus => bus.AddSagaStateMachine<OrderMachine, OrderState>().InMemoryRepository());"
             ),
             Saga
@@ -149,7 +150,10 @@ public sealed class Spof4008Tests
     public async Task The_message_names_the_store_and_what_it_holds()
     {
         var found = Assert.Single(
-            await Test.RunAsync(Program("builder.Services.AddSingleton<IOutboxRepository, InMemoryOutboxRepository>();"), Store)
+            await Test.RunAsync(
+                CreateProgram("builder.Services.AddSingleton<IOutboxRepository, InMemoryOutboxRepository>();"),
+                Store
+            )
         );
         Assert.StartsWith(
             "'InMemoryOutboxRepository' keeps OutboxMessage (ConcurrentDictionary<Guid, OutboxMessage>) in process memory",

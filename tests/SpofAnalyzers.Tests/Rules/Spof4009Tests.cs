@@ -20,8 +20,8 @@ public sealed class Spof4009Tests
 
     private static RuleTest Test => new() { Analyzer = new OptInRulesAnalyzer(), Rule = "SPOF4009" };
 
-    /// <summary>A service that asks for a lease names it in its constructor; the others do not even do that.</summary>
-    private static string Service(string name, string loop, string more = "") =>
+    /// <summary>Creates a service. Only a service that acquires a lease has the lease in its constructor.</summary>
+    private static string CreateServiceSource(string name, string loop, string more = "") =>
         $$"""
             public sealed class {{name}}(ShopContext context, IOrderRepository orders, IBus bus, Purge purge, SafePurge safe{{(
                 loop.Contains("leases.") ? ", ILeases leases" : ""
@@ -58,14 +58,14 @@ public sealed class Spof4009Tests
     [InlineData(
         "while (await timer.WaitForNextTickAsync(stoppingToken)) { if (DateTime.UtcNow.Hour == 3) { await context.SaveChangesAsync(); } }"
     )]
-    public Task A_round_that_writes_to_a_shared_store_is_reported(string loop) =>
-        Test.VerifyAsync(Host, Service("[|Cleanup|]", loop));
+    public Task A_loop_that_writes_to_a_shared_store_is_reported(string loop) =>
+        Test.VerifyAsync(Host, CreateServiceSource("[|Cleanup|]", loop));
 
     [Fact]
-    public Task The_writing_may_be_in_a_method_of_its_own() =>
+    public Task A_write_in_a_separate_method_is_reported() =>
         Test.VerifyAsync(
             Host,
-            Service(
+            CreateServiceSource(
                 "[|Cleanup|]",
                 "while (await timer.WaitForNextTickAsync(stoppingToken)) { await RoundAsync(); }",
                 "private Task RoundAsync() => context.SaveChangesAsync();"
@@ -73,7 +73,7 @@ public sealed class Spof4009Tests
         );
 
     [Fact]
-    public Task A_hosted_service_without_the_base_class_counts() =>
+    public Task A_hosted_service_without_the_base_class_is_reported() =>
         Test.VerifyAsync(
             Host,
             """
@@ -87,14 +87,14 @@ public sealed class Spof4009Tests
         );
 
     [Fact]
-    public async Task The_message_names_the_service_and_the_writing() =>
+    public async Task The_message_names_the_service_and_the_write() =>
         Assert.Equal(
             "'Cleanup' writes to a shared store ('SaveChangesAsync') periodically without a lock or lease. Every replica repeats the work. Take a lock or lease in a shared store.",
             Assert
                 .Single(
                     await Test.RunAsync(
                         Host,
-                        Service(
+                        CreateServiceSource(
                             "Cleanup",
                             "while (await timer.WaitForNextTickAsync(stoppingToken)) { await context.SaveChangesAsync(); }"
                         )
@@ -123,13 +123,13 @@ public sealed class Spof4009Tests
     [InlineData("while (await timer.WaitForNextTickAsync(stoppingToken)) { await File.WriteAllTextAsync(\"alive\", \"\"); }")]
     [InlineData("await Task.Delay(1000, stoppingToken); await context.SaveChangesAsync();")]
     [InlineData("foreach (var order in await orders.GetAllAsync()) { await orders.UpdateAsync(order); }")]
-    public Task Other_services_are_not(string loop) => Test.VerifyAsync(Host, Service("Cleanup", loop));
+    public Task Other_services_are_not_reported(string loop) => Test.VerifyAsync(Host, CreateServiceSource("Cleanup", loop));
 
     [Fact]
-    public Task A_loop_outside_of_hosted_services_is_not() =>
+    public Task A_loop_outside_of_hosted_services_is_not_reported() =>
         Test.VerifyAsync(
             Host,
-            Service("Cleanup", "await purge.RunAsync();"),
+            CreateServiceSource("Cleanup", "await purge.RunAsync();"),
             "public class Retry(ShopContext context) { public async Task RunAsync() { while (true) { await context.SaveChangesAsync(); await Task.Delay(10); } } }"
         );
 

@@ -37,7 +37,7 @@ public sealed class Spof4010Tests
             Libraries = [("DistributedLock", Medallion)],
         };
 
-    private static string Program(string handler, string start = "", string members = "") =>
+    private static string CreateProgram(string handler, string start = "", string members = "") =>
         Usings
         + $$"""
             var builder = WebApplication.CreateBuilder(args);
@@ -69,7 +69,7 @@ public sealed class Spof4010Tests
     [InlineData(
         "using var file = [|new FileStream($\"/data/{name}.lock\", FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)|];"
     )]
-    public Task Locks_of_one_machine_are_reported(string handler) => Test.VerifyAsync(Program(handler));
+    public Task Machine_local_locks_are_reported(string handler) => Test.VerifyAsync(CreateProgram(handler));
 
     [Theory]
     [InlineData(
@@ -78,14 +78,14 @@ public sealed class Spof4010Tests
     [InlineData(
         "builder.Services.AddSingleton<IDistributedLockProvider>([|new WaitHandleDistributedSynchronizationProvider()|]);"
     )]
-    public Task Lock_providers_of_one_machine_are_reported(string start) => Test.VerifyAsync(Program("", start));
+    public Task Machine_local_lock_providers_are_reported(string start) => Test.VerifyAsync(CreateProgram("", start));
 
     [Theory]
     [InlineData("private static readonly Mutex Gate = [|new(false, \"imports\")|];")]
     [InlineData("private readonly Semaphore _gate = [|new Semaphore(1, 1, \"imports\")|];")]
-    public Task Named_locks_in_fields_are_reported(string members) => Test.VerifyAsync(Program("", members: members));
+    public Task Named_locks_in_fields_are_reported(string members) => Test.VerifyAsync(CreateProgram("", members: members));
 
-    private static string Controller(string field, string body, string kind = "ControllerBase") =>
+    private static string CreateControllerSource(string field, string body, string kind = "ControllerBase") =>
         $$"""
             using Microsoft.AspNetCore.Mvc;
             public class SettlementController : {{kind}}
@@ -114,8 +114,8 @@ public sealed class Spof4010Tests
         "private static int [|_running|];",
         "if (Interlocked.Exchange(ref _running, 1) == 1) { return \"busy\"; } try { Settle(); } finally { Interlocked.Exchange(ref _running, 0); } return \"done\";"
     )]
-    public Task A_static_flag_that_keeps_requests_apart_is_reported(string field, string body) =>
-        Test.VerifyAsync(Host, Controller(field, body));
+    public Task A_static_flag_that_serializes_requests_is_reported(string field, string body) =>
+        Test.VerifyAsync(Host, CreateControllerSource(field, body));
 
     [Theory]
     [InlineData("private static bool _isRunning;", "_isRunning = true; Settle(); _isRunning = false; return \"done\";")]
@@ -132,13 +132,14 @@ public sealed class Spof4010Tests
         "[ThreadStatic] private static bool _isRunning;",
         "if (_isRunning) { return \"busy\"; } _isRunning = true; try { Settle(); } finally { _isRunning = false; } return \"done\";"
     )]
-    public Task Other_flags_are_not(string field, string body) => Test.VerifyAsync(Host, Controller(field, body));
+    public Task Other_flags_are_not_reported(string field, string body) =>
+        Test.VerifyAsync(Host, CreateControllerSource(field, body));
 
     [Fact]
-    public Task A_flag_outside_of_requests_and_hosted_services_is_not() =>
+    public Task A_flag_outside_of_requests_and_hosted_services_is_not_reported() =>
         Test.VerifyAsync(
             Host,
-            Controller(
+            CreateControllerSource(
                 "private static bool _isRunning;",
                 "if (_isRunning) { return \"busy\"; } _isRunning = true; try { Settle(); } finally { _isRunning = false; } return \"done\";",
                 "object"
@@ -157,7 +158,7 @@ public sealed class Spof4010Tests
         "using var file = new FileStream(\"/data/thumbnails/a.lock\", FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);"
     )]
     [InlineData("using var file = new FileStream(name, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);")]
-    public Task Other_locks_are_not(string handler) => Test.VerifyAsync(Program(handler));
+    public Task Other_locks_are_not_reported(string handler) => Test.VerifyAsync(CreateProgram(handler));
 
     [Theory]
     [InlineData("using var mutex = new Mutex(true, \"Global\\\\shop\", out var isFirst); if (!isFirst) { return; }")]
@@ -170,9 +171,10 @@ public sealed class Spof4010Tests
     [InlineData(
         "IDistributedLockProvider locks = args.Length > 0 ? new PostgresDistributedSynchronizationProvider(\"Host=db\") : new WaitHandleDistributedSynchronizationProvider();"
     )]
-    public Task The_guard_of_the_start_and_shared_locks_are_not(string start) => Test.VerifyAsync(Program("", start));
+    public Task A_startup_guard_and_distributed_locks_are_not_reported(string start) =>
+        Test.VerifyAsync(CreateProgram("", start));
 
-    private static string Gated(
+    private static string CreateSemaphoreSource(
         string body,
         string field = "private static readonly SemaphoreSlim Gate = new(1, 1);",
         string register = "AddScoped",
@@ -227,7 +229,7 @@ public sealed class Spof4010Tests
     )]
     public Task A_semaphore_around_a_change_of_a_shared_database_is_reported(string body, string field, string register) =>
         Test.VerifyAsync(
-            Gated(
+            CreateSemaphoreSource(
                 body,
                 field,
                 register,
@@ -257,8 +259,8 @@ public sealed class Spof4010Tests
         "private static readonly SemaphoreSlim SeedGate = new(1, 1);",
         "UseNpgsql(\"Host=pg\")"
     )]
-    public Task A_semaphore_around_what_the_process_has_is_not(string body, string field, string store) =>
-        Test.VerifyAsync(Gated(body, field, store: store));
+    public Task A_semaphore_around_in_process_state_is_not_reported(string body, string field, string store) =>
+        Test.VerifyAsync(CreateSemaphoreSource(body, field, store: store));
 
     [Fact]
     public async Task The_message_names_the_lock() =>
@@ -267,7 +269,7 @@ public sealed class Spof4010Tests
             Assert
                 .Single(
                     await Test.RunAsync(
-                        Program(
+                        CreateProgram(
                             "using var file = new FileStream(\"/run/imports.lock\", FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);"
                         )
                     )

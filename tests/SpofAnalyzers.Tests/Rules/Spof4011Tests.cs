@@ -7,7 +7,12 @@ public sealed class Spof4011Tests
 {
     private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4011" };
 
-    private static string Program(string body, string read = "app.UseStaticFiles();", string start = "", string members = "") =>
+    private static string CreateProgram(
+        string body,
+        string read = "app.UseStaticFiles();",
+        string start = "",
+        string members = ""
+    ) =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             {{start}}
@@ -51,7 +56,7 @@ public sealed class Spof4011Tests
     [InlineData(
         "using var writer = [|new StreamWriter(Path.Combine(environment.ContentRootPath, \"orders.csv\"))|]; writer.Write(file.FileName);"
     )]
-    public Task Files_below_the_folder_of_the_program_are_reported(string body) => Test.VerifyAsync(Program(body));
+    public Task Files_in_the_application_folder_are_reported(string body) => Test.VerifyAsync(CreateProgram(body));
 
     [Theory]
     [InlineData("File.WriteAllText(Path.Combine(Path.GetTempPath(), file.FileName), \"\");")]
@@ -68,7 +73,7 @@ public sealed class Spof4011Tests
     [InlineData(
         "if (environment.IsDevelopment()) { File.WriteAllText(Path.Combine(environment.ContentRootPath, \"openapi.json\"), \"\"); }"
     )]
-    public Task Other_files_are_not(string body) => Test.VerifyAsync(Program(body));
+    public Task Other_files_are_not_reported(string body) => Test.VerifyAsync(CreateProgram(body));
 
     [Theory]
     [InlineData(
@@ -79,8 +84,8 @@ public sealed class Spof4011Tests
         "private string Folder { get { return Path.Combine(environment.ContentRootPath, \"quotes\"); } }",
         "Path.Combine(Folder, file.FileName)"
     )]
-    public Task A_path_that_a_member_of_the_class_makes_is_followed(string member, string path) =>
-        Test.VerifyAsync(Program($"File.[|WriteAllText|]({path}, \"\");", members: member));
+    public Task A_path_built_by_a_class_member_is_followed(string member, string path) =>
+        Test.VerifyAsync(CreateProgram($"File.[|WriteAllText|]({path}, \"\");", members: member));
 
     [Theory]
     [InlineData(
@@ -95,13 +100,13 @@ public sealed class Spof4011Tests
         "private string Folder => Path.Combine(environment.ContentRootPath, \"temp\");",
         "Path.Combine(Folder, file.FileName)"
     )]
-    public Task A_member_that_makes_another_path_is_not(string member, string path) =>
-        Test.VerifyAsync(Program($"File.WriteAllText({path}, \"\");", members: member));
+    public Task A_member_that_builds_another_path_is_not_reported(string member, string path) =>
+        Test.VerifyAsync(CreateProgram($"File.WriteAllText({path}, \"\");", members: member));
 
     [Theory]
     [InlineData(false, "string")]
     [InlineData(true, "IFormFile")]
-    public Task A_file_that_is_never_read_again_counts_only_if_users_upload_files(bool isReported, string input) =>
+    public Task A_file_that_is_never_read_is_reported_only_if_users_upload_files(bool isReported, string input) =>
         Test.VerifyAsync(
             isReported,
             $$"""
@@ -111,9 +116,9 @@ public sealed class Spof4011Tests
         );
 
     [Fact]
-    public Task What_the_start_writes_comes_back_with_the_next_start() =>
+    public Task A_file_written_at_startup_is_not_reported() =>
         Test.VerifyAsync(
-            Program(
+            CreateProgram(
                 "Use(file);",
                 start: "File.WriteAllText(Path.Combine(builder.Environment.ContentRootPath, \"version.json\"), \"{}\");"
             )
@@ -125,7 +130,9 @@ public sealed class Spof4011Tests
             "'File.WriteAllText' writes to the local disk under 'WebRootPath'. The files are lost with the machine, and other replicas do not see them. Use blob storage or a shared volume.",
             Assert
                 .Single(
-                    await Test.RunAsync(Program("File.WriteAllText(Path.Combine(environment.WebRootPath, file.FileName), \"\");"))
+                    await Test.RunAsync(
+                        CreateProgram("File.WriteAllText(Path.Combine(environment.WebRootPath, file.FileName), \"\");")
+                    )
                 )
                 .GetMessage()
         );

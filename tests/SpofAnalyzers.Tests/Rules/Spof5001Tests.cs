@@ -17,7 +17,7 @@ public sealed class Spof5001Tests
         """
     );
 
-    private static string Program(string statements, string end = "app.[|Run|]();") =>
+    private static string CreateProgram(string statements, string end = "app.[|Run|]();") =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddControllers();
@@ -39,20 +39,21 @@ public sealed class Spof5001Tests
     [InlineData("var orders = app.MapGroup(\"/orders\"); orders.MapGet(\"\", () => \"none\");")]
     [InlineData("app.MapGet(\"/orders/{id}/status\", (int id) => id);")]
     [InlineData("app.UseAuthentication(); app.UseCors(); app.MapControllers();")]
-    public Task A_service_that_answers_requests_but_no_probe_is_reported(string statements) => VerifyAsync(Program(statements));
+    public Task A_web_service_without_a_health_endpoint_is_reported(string statements) => VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public Task However_it_is_run() => VerifyAsync(Program("app.MapControllers();", "await app.[|RunAsync|]();"));
+    public Task Every_way_to_run_the_application_is_recognized() =>
+        VerifyAsync(CreateProgram("app.MapControllers();", "await app.[|RunAsync|]();"));
 
     [Fact]
-    public Task Endpoints_in_another_file_count() =>
+    public Task Endpoints_in_another_file_are_recognized() =>
         VerifyAsync(
-            Program("app.MapOrders();"),
+            CreateProgram("app.MapOrders();"),
             "static class Orders { public static void MapOrders(this IEndpointRouteBuilder app) { app.MapGet(\"/orders\", () => 1); } }"
         );
 
     [Fact]
-    public Task A_startup_class_is_reported_where_it_maps() =>
+    public Task A_Startup_class_is_reported_where_it_maps_endpoints() =>
         VerifyAsync(
             """
             Host.CreateDefaultBuilder(args).ConfigureWebHostDefaults(web => web.UseStartup<Startup>()).Build().Run();
@@ -78,29 +79,29 @@ public sealed class Spof5001Tests
     [InlineData("app.MapFallbackToFile(\"index.html\");")]
     [InlineData("")]
     [InlineData("if (app.Environment.IsDevelopment()) { app.MapGet(\"/debug\", () => 1); }")]
-    public Task One_that_answers_probes_or_no_requests_is_not(string statements) =>
-        VerifyAsync(Program(statements, "app.Run();"));
+    public Task A_service_with_a_health_endpoint_or_without_endpoints_is_not_reported(string statements) =>
+        VerifyAsync(CreateProgram(statements, "app.Run();"));
 
     [Fact]
-    public Task A_middleware_may_answer_probes() =>
+    public Task A_middleware_may_serve_health_probes() =>
         VerifyAsync(
-            Program("app.MapControllers(); app.UseMiddleware<HealthMiddleware>();", "app.Run();"),
+            CreateProgram("app.MapControllers(); app.UseMiddleware<HealthMiddleware>();", "app.Run();"),
             "class HealthMiddleware(RequestDelegate next) { public Task InvokeAsync(HttpContext context) => next(context); }"
         );
 
     [Theory]
     [InlineData("app.MapControllers(); app.UsePlatform();")]
     [InlineData("app.MapControllers(); PlatformSetup.MapPlatform(app);")]
-    public Task Code_out_of_sight_may_map_one(string statements) =>
+    public Task Unavailable_code_may_map_a_health_endpoint(string statements) =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF5001",
             Libraries = [Platform],
-        }.VerifyAsync(Program(statements, "app.Run();"));
+        }.VerifyAsync(CreateProgram(statements, "app.Run();"));
 
     [Fact]
-    public Task A_health_service_of_gRPC_is_one() =>
+    public Task A_gRPC_health_service_is_a_health_endpoint() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
@@ -117,23 +118,23 @@ public sealed class Spof5001Tests
                     """
                 ),
             ],
-        }.VerifyAsync(Program("app.MapControllers(); app.MapGrpcHealthChecksService();", "app.Run();"));
+        }.VerifyAsync(CreateProgram("app.MapControllers(); app.MapGrpcHealthChecksService();", "app.Run();"));
 
     [Fact]
-    public Task A_platform_that_looks_after_functions_itself_asks_nothing() =>
+    public Task Functions_on_a_managed_platform_are_not_reported() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF5001",
             Libraries = [("Amazon.Lambda.AspNetCoreServer.Hosting", "public class Marker { }")],
-        }.VerifyAsync(Program("app.MapControllers();", "app.Run();"));
+        }.VerifyAsync(CreateProgram("app.MapControllers();", "app.Run();"));
 
     [Fact]
-    public Task A_worker_answers_nobody() => VerifyAsync("Host.CreateApplicationBuilder(args).Build().Run();");
+    public Task A_worker_without_endpoints_is_not_reported() => VerifyAsync("Host.CreateApplicationBuilder(args).Build().Run();");
 
     [Fact]
-    public Task The_fix_registers_and_maps() =>
-        Fix(
+    public Task The_fix_registers_and_maps_health_checks() =>
+        VerifyFixAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
             var app = builder.Build();
@@ -155,8 +156,8 @@ public sealed class Spof5001Tests
         );
 
     [Fact]
-    public Task The_fix_maps_what_is_registered() =>
-        Fix(
+    public Task The_fix_maps_health_checks_that_are_already_registered() =>
+        VerifyFixAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHealthChecks();
@@ -175,8 +176,8 @@ public sealed class Spof5001Tests
         );
 
     [Fact]
-    public Task No_fix_is_offered_where_the_builder_is_not_at_hand() =>
-        Fix(
+    public Task No_fix_is_offered_where_the_builder_is_unavailable() =>
+        VerifyFixAsync(
             """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapGet("/orders", () => "none");
@@ -189,6 +190,6 @@ public sealed class Spof5001Tests
             """
         );
 
-    private static Task Fix(string before, string after) =>
+    private static Task VerifyFixAsync(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof5001CodeFix>("SPOF5001").VerifyAsync(before, after);
 }

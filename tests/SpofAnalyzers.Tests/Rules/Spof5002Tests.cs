@@ -9,7 +9,7 @@ public sealed class Spof5002Tests
 {
     private const string Usings = "using Microsoft.AspNetCore.Diagnostics.HealthChecks;\n";
 
-    /// <summary>The service-defaults project of a solution, as a service sees it without its source.</summary>
+    /// <summary>The service defaults project of a solution, referenced without its source.</summary>
     private static readonly (string, string) Defaults = (
         "Shop.ServiceDefaults",
         """
@@ -23,7 +23,7 @@ public sealed class Spof5002Tests
 
     private static RuleTest Rule => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5002" };
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             {{Usings}}var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHealthChecks();
@@ -57,14 +57,15 @@ public sealed class Spof5002Tests
     [InlineData(
         "if (app.Environment.IsDevelopment()) { app.[|MapHealthChecks|](\"/health\"); } app.MapGet(\"/orders/{id}/status\", (int id) => id);"
     )]
-    public Task Health_endpoints_under_a_check_for_development_are_reported(string statements) =>
-        Rule.VerifyAsync(Program(statements));
+    public Task Development_only_health_endpoints_are_reported(string statements) => Rule.VerifyAsync(CreateProgram(statements));
 
-    /// <summary>The name of the class is no other endpoint, and two mappings behind one check are one finding.</summary>
+    /// <summary>
+    /// The class name does not count as another endpoint, and two mappings behind one check produce one finding.
+    /// </summary>
     [Fact]
-    public Task A_return_outside_of_development_is_such_a_check() =>
+    public Task An_early_return_outside_of_development_is_a_development_check() =>
         Rule.VerifyAsync(
-            Program("app.MapHealthCheckEndpoints();")
+            CreateProgram("app.MapHealthCheckEndpoints();")
                 + """
 
                 static class HealthCheckEndpoints
@@ -98,7 +99,8 @@ public sealed class Spof5002Tests
     )]
     [InlineData("if (app.Environment.IsDevelopment()) { app.UseDeveloperExceptionPage(); }")]
     [InlineData("Probes(app, args.Length); void Probes(WebApplication web, int n) { web.MapHealthChecks(\"/health\"); }")]
-    public Task Endpoints_that_production_has_are_not(string statements) => Rule.VerifyAsync(Program(statements));
+    public Task Endpoints_available_in_production_are_not_reported(string statements) =>
+        Rule.VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData(
@@ -108,8 +110,8 @@ public sealed class Spof5002Tests
         "using Microsoft.AspNetCore.Mvc; public class Ops : ControllerBase { [HttpGet(\"/healthz\")] public string Get() => \"ok\"; }"
     )]
     [InlineData("public class HealthController : Microsoft.AspNetCore.Mvc.ControllerBase { }")]
-    public Task A_controller_that_answers_probes_is_another_endpoint(string controller) =>
-        Rule.VerifyAsync(Program("if (app.Environment.IsDevelopment()) { app.MapHealthChecks(\"/health\"); }"), controller);
+    public Task A_controller_that_serves_probes_counts_as_a_health_endpoint(string controller) =>
+        Rule.VerifyAsync(CreateProgram("if (app.Environment.IsDevelopment()) { app.MapHealthChecks(\"/health\"); }"), controller);
 
     [Fact]
     public Task A_defaults_library_is_reported() =>
@@ -140,7 +142,7 @@ public sealed class Spof5002Tests
             Rule = "SPOF5002",
             Libraries = [Defaults],
         };
-        var found = Assert.Single(await test.RunAsync(Program("app.MapDefaultEndpoints();")));
+        var found = Assert.Single(await test.RunAsync(CreateProgram("app.MapDefaultEndpoints();")));
         Assert.Equal(DiagnosticSeverity.Info, found.Severity);
         Assert.StartsWith(
             "'MapDefaultEndpoints'",
@@ -152,16 +154,16 @@ public sealed class Spof5002Tests
     [Theory]
     [InlineData("app.MapDefaultEndpoints(); app.MapHealthChecks(\"/healthz\");")]
     [InlineData("app.MapDefaultEndpoints(); app.MapGet(\"/health\", () => 1);")]
-    public Task With_an_endpoint_of_its_own_it_does_not(string statements) =>
+    public Task A_service_with_its_own_health_endpoint_gets_no_hint(string statements) =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF5002",
             Libraries = [Defaults],
-        }.VerifyAsync(Program(statements));
+        }.VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public async Task The_template_is_taken_for_what_its_source_says_where_that_is_at_hand()
+    public async Task The_template_is_analyzed_from_its_source_if_available()
     {
         var changed = (
             Defaults.Item1,
@@ -177,23 +179,23 @@ public sealed class Spof5002Tests
                 Analyzer = new DefaultRulesAnalyzer(),
                 Rule = "SPOF5002",
                 Libraries = [changed],
-            }.RunAsync(Program("app.MapDefaultEndpoints();"))
+            }.RunAsync(CreateProgram("app.MapDefaultEndpoints();"))
         );
     }
 
     [Fact]
-    public Task A_listed_method_maps_in_production() =>
+    public Task A_method_listed_in_the_options_counts_as_mapping_in_production() =>
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = "SPOF5002",
             Libraries = [Defaults],
             Options = ["spof.health_methods = MapDefaultEndpoints"],
-        }.VerifyAsync(Program("app.MapDefaultEndpoints();"));
+        }.VerifyAsync(CreateProgram("app.MapDefaultEndpoints();"));
 
     [Fact]
     public Task The_fix_moves_the_mappings_out_of_the_condition() =>
-        Fix(
+        VerifyFixAsync(
             """
             // Not for production.
             if (app.Environment.IsDevelopment())
@@ -212,8 +214,8 @@ public sealed class Spof5002Tests
         );
 
     [Fact]
-    public Task The_fix_leaves_the_rest_where_it_is() =>
-        Fix(
+    public Task The_fix_leaves_other_statements_in_place() =>
+        VerifyFixAsync(
             """
             if (app.Environment.IsDevelopment())
             {
@@ -235,8 +237,8 @@ public sealed class Spof5002Tests
     [InlineData("if (!app.Environment.IsDevelopment()) { app.UseHsts(); } else { app.[|MapHealthChecks|](\"/health\"); }")]
     [InlineData("if (app.Environment.IsDevelopment()) { if (args.Length > 0) { app.[|MapHealthChecks|](\"/health\"); } }")]
     public Task No_fix_is_offered_where_more_than_the_statement_would_have_to_move(string statements) =>
-        Fix(statements, statements);
+        VerifyFixAsync(statements, statements);
 
-    private static Task Fix(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, Spof5002CodeFix>("SPOF5002").VerifyAsync(Program(before), Program(after));
+    private static Task VerifyFixAsync(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, Spof5002CodeFix>("SPOF5002").VerifyAsync(CreateProgram(before), CreateProgram(after));
 }

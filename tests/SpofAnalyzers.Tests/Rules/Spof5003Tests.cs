@@ -8,7 +8,7 @@ public sealed class Spof5003Tests
 {
     private const string Database = "AddNpgSql(\"Host=db\")";
 
-    private static string Program(string checks, string mapping) =>
+    private static string CreateProgram(string checks, string mapping) =>
         $$"""
             using Microsoft.AspNetCore.Diagnostics.HealthChecks;
             using Microsoft.EntityFrameworkCore;
@@ -22,7 +22,7 @@ public sealed class Spof5003Tests
             """;
 
     private static Task VerifyAsync(string checks, string mapping) =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5003" }.VerifyAsync(Program(checks, mapping));
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5003" }.VerifyAsync(CreateProgram(checks, mapping));
 
     [Theory]
     [InlineData(Database)]
@@ -32,7 +32,7 @@ public sealed class Spof5003Tests
     [InlineData("AddCheck(\"self\", () => HealthCheckResult.Healthy()).AddNpgSql(\"Host=db\")")]
     [InlineData("AddNpgSql(\"Host=db\", failureStatus: HealthStatus.Unhealthy)")]
     [InlineData("AddRedis(\"cache:6379\", failureStatus: HealthStatus.Degraded).AddNpgSql(\"Host=db\")")]
-    public Task A_liveness_endpoint_that_asks_another_system_is_reported(string checks) =>
+    public Task A_liveness_endpoint_that_checks_an_external_system_is_reported(string checks) =>
         VerifyAsync(checks, "app.[|MapHealthChecks|](\"/live\");");
 
     [Theory]
@@ -44,7 +44,7 @@ public sealed class Spof5003Tests
     [InlineData("app.[|UseHealthChecks|](\"/live\");")]
     [InlineData("const string Live = \"/live\"; app.[|MapHealthChecks|](Live);")]
     [InlineData("app.MapHealthChecks(\"/ready\"); app.[|MapHealthChecks|](\"/live\").AllowAnonymous();")]
-    public Task However_it_is_mapped(string mapping) => VerifyAsync(Database, mapping);
+    public Task Every_way_to_map_a_liveness_endpoint_is_recognized(string mapping) => VerifyAsync(Database, mapping);
 
     [Theory]
     [InlineData("app.MapHealthChecks(\"/health\");")]
@@ -59,17 +59,17 @@ public sealed class Spof5003Tests
     [InlineData("app.MapHealthChecks(args[0]);")]
     [InlineData("if (app.Environment.IsDevelopment()) { app.MapHealthChecks(\"/live\"); }")]
     [InlineData("app.MapGet(\"/live\", () => \"ok\");")]
-    public Task An_endpoint_for_readiness_or_with_a_choice_of_checks_is_not(string mapping) => VerifyAsync(Database, mapping);
+    public Task A_readiness_endpoint_or_one_that_filters_checks_is_not_reported(string mapping) => VerifyAsync(Database, mapping);
 
     [Theory]
     [InlineData("AddCheck(\"self\", () => HealthCheckResult.Healthy())")]
     [InlineData("AddNpgSql(\"Host=db\", failureStatus: HealthStatus.Degraded)")]
     [InlineData("AddRedis(\"cache:6379\", failureStatus: HealthStatus.Healthy)")]
-    public Task Checks_that_cannot_fail_the_answer_are_not(string checks) =>
+    public Task Checks_that_cannot_fail_the_response_are_not_reported(string checks) =>
         VerifyAsync(checks, "app.MapHealthChecks(\"/live\");");
 
     [Fact]
-    public Task Nor_is_a_check_for_development() =>
+    public Task A_development_check_is_not_reported() =>
         VerifyAsync(
             "AddCheck(\"self\", () => HealthCheckResult.Healthy()); if (builder.Environment.IsDevelopment()) { builder.Services.AddHealthChecks().AddNpgSql(\"Host=db\"); }",
             "app.MapHealthChecks(\"/live\");"
@@ -92,9 +92,9 @@ public sealed class Spof5003Tests
         "app.[|MapHealthChecks|](\"/live\", new HealthCheckOptions { Predicate = _ => true });",
         "app.[|MapHealthChecks|](\"/live\", new HealthCheckOptions { Predicate = _ => true });"
     )]
-    public Task The_fix_leaves_out_other_systems(string before, string after) =>
+    public Task The_fix_excludes_checks_of_external_systems(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof5003CodeFix>("SPOF5003").VerifyAsync(
-            Program(Database, before),
-            Program(Database, after)
+            CreateProgram(Database, before),
+            CreateProgram(Database, after)
         );
 }

@@ -8,14 +8,14 @@ public sealed class Spof5004Tests
     private static Task VerifyAsync(string source) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5004" }.VerifyAsync(source);
 
-    private static string Host(string statements) =>
+    private static string CreateHostSource(string statements) =>
         $$"""
             var builder = Host.CreateApplicationBuilder(args);
             {{statements}}
             builder.Build().Run();
             """;
 
-    private static string Worker(string body) =>
+    private static string CreateWorkerSource(string body) =>
         $$"""
             Host.CreateApplicationBuilder(args).Build().Run();
             class Worker(ILogger<Worker> logger, IHostApplicationLifetime lifetime) : BackgroundService
@@ -46,7 +46,7 @@ public sealed class Spof5004Tests
     [InlineData(
         "builder.Services.PostConfigure<HostOptions>(o => o.BackgroundServiceExceptionBehavior = [|BackgroundServiceExceptionBehavior.Ignore|]);"
     )]
-    public Task A_host_that_ignores_failures_is_reported(string statements) => VerifyAsync(Host(statements));
+    public Task A_host_that_ignores_failures_is_reported(string statements) => VerifyAsync(CreateHostSource(statements));
 
     [Theory]
     [InlineData(
@@ -64,7 +64,8 @@ public sealed class Spof5004Tests
     [InlineData(
         "try { while (true) { try { await Step(stoppingToken); } catch (TimeoutException) { } } } [|catch|] (Exception) { }"
     )]
-    public Task A_worker_that_swallows_what_ends_its_loop_is_reported(string body) => VerifyAsync(Worker(body));
+    public Task A_worker_that_swallows_the_exception_that_ends_its_loop_is_reported(string body) =>
+        VerifyAsync(CreateWorkerSource(body));
 
     [Theory]
     [InlineData(
@@ -74,7 +75,7 @@ public sealed class Spof5004Tests
     [InlineData(
         "if (builder.Environment.IsDevelopment()) { builder.Services.Configure<HostOptions>(o => o.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore); }"
     )]
-    public Task A_host_that_stops_is_not(string statements) => VerifyAsync(Host(statements));
+    public Task A_host_that_stops_on_failure_is_not_reported(string statements) => VerifyAsync(CreateHostSource(statements));
 
     [Theory]
     [InlineData("while (true) { try { await Step(stoppingToken); } catch (Exception) { } }")]
@@ -89,10 +90,11 @@ public sealed class Spof5004Tests
         "try { while (true) { try { await Step(stoppingToken); } catch (Exception e) { logger.LogError(e, \"x\"); } } } catch (Exception) { }"
     )]
     [InlineData("try { await Step(stoppingToken); } catch (Exception) { }")]
-    public Task A_worker_that_goes_on_or_tells_is_not(string body) => VerifyAsync(Worker(body));
+    public Task A_worker_that_continues_or_signals_the_failure_is_not_reported(string body) =>
+        VerifyAsync(CreateWorkerSource(body));
 
     [Fact]
-    public Task A_class_that_is_no_background_service_is_not() =>
+    public Task A_class_that_is_not_a_background_service_is_not_reported() =>
         VerifyAsync(
             """
             Host.CreateApplicationBuilder(args).Build().Run();
@@ -107,9 +109,10 @@ public sealed class Spof5004Tests
         );
 
     [Fact]
-    public Task Nor_is_the_setting_of_another_type() =>
+    public Task A_setting_on_another_type_is_not_reported() =>
         VerifyAsync(
-            Host("var own = new Own { BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore };")
-                + "class Own { public BackgroundServiceExceptionBehavior BackgroundServiceExceptionBehavior { get; set; } }"
+            CreateHostSource(
+                "var own = new Own { BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore };"
+            ) + "class Own { public BackgroundServiceExceptionBehavior BackgroundServiceExceptionBehavior { get; set; } }"
         );
 }

@@ -8,7 +8,7 @@ public sealed class Spof5005Tests
     private static Task VerifyAsync(string source) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5005" }.VerifyAsync(source);
 
-    private static string Program(string statements) =>
+    private static string CreateProgram(string statements) =>
         $$"""
             var builder = WebApplication.CreateBuilder(args);
             {{statements}}
@@ -17,7 +17,7 @@ public sealed class Spof5005Tests
             app.Run();
             """;
 
-    private static string Worker(string body, string members = "") =>
+    private static string CreateWorkerSource(string body, string members = "") =>
         $$"""
             Host.CreateApplicationBuilder(args).Build().Run();
             interface IOrders { Task SaveAsync(int id, CancellationToken token = default); Task<int> ReadAsync(CancellationToken token = default); }
@@ -34,14 +34,14 @@ public sealed class Spof5005Tests
     [InlineData("builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = [|TimeSpan.FromSeconds(0)|]);")]
     [InlineData("builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = [|TimeSpan.FromSeconds(0.5)|]);")]
     [InlineData("builder.WebHost.UseShutdownTimeout([|TimeSpan.FromMilliseconds(1)|]);")]
-    public Task A_timeout_below_a_second_is_reported(string statements) => VerifyAsync(Program(statements));
+    public Task A_timeout_below_a_second_is_reported(string statements) => VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("app.MapGet(\"/stop\", () => { [|Environment.Exit(0)|]; });")]
     [InlineData("app.MapPost(\"/stop\", () => { System.Diagnostics.Process.[|GetCurrentProcess().Kill()|]; });")]
     public Task An_endpoint_that_ends_the_process_is_reported(string endpoint) =>
         VerifyAsync(
-            Program("")
+            CreateProgram("")
                 .Replace(
                     "app.Run();",
                     endpoint
@@ -52,7 +52,7 @@ public sealed class Spof5005Tests
         );
 
     [Fact]
-    public Task So_are_a_controller_and_a_worker_that_do() =>
+    public Task A_controller_or_worker_that_ends_the_process_is_reported() =>
         VerifyAsync(
             """
             Host.CreateApplicationBuilder(args).Build().Run();
@@ -79,7 +79,7 @@ public sealed class Spof5005Tests
         "[|stoppingToken|]) { using var timer = new PeriodicTimer(TimeSpan.FromSeconds(5)); while (await timer.WaitForNextTickAsync()) { await orders.SaveAsync(1); } }"
     )]
     [InlineData("[|_|]) { while (true) { try { await orders.SaveAsync(1); } catch (Exception) { await Task.Delay(1000); } } }")]
-    public Task A_worker_that_writes_and_never_looks_at_its_token_is_reported(string body) => VerifyAsync(Worker(body));
+    public Task A_worker_that_writes_and_never_checks_its_token_is_reported(string body) => VerifyAsync(CreateWorkerSource(body));
 
     [Theory]
     [InlineData("builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = TimeSpan.FromSeconds(60));")]
@@ -94,8 +94,8 @@ public sealed class Spof5005Tests
     [InlineData("builder.WebHost.UseShutdownTimeout(TimeSpan.FromSeconds(20));")]
     [InlineData("if (args.Length > 3) { Environment.Exit(1); }")]
     [InlineData("var own = new Own { ShutdownTimeout = TimeSpan.Zero };")]
-    public Task Time_enough_and_a_fatal_start_are_not(string statements) =>
-        VerifyAsync(Program(statements) + "class Own { public TimeSpan ShutdownTimeout { get; set; } }");
+    public Task A_sufficient_timeout_and_an_exit_on_startup_failure_are_not_reported(string statements) =>
+        VerifyAsync(CreateProgram(statements) + "class Own { public TimeSpan ShutdownTimeout { get; set; } }");
 
     [Theory]
     [InlineData("stoppingToken) { while (!stoppingToken.IsCancellationRequested) { await orders.SaveAsync(1); } }")]
@@ -104,16 +104,16 @@ public sealed class Spof5005Tests
     [InlineData("stoppingToken) { while (true) { await orders.ReadAsync(); } }")]
     [InlineData("stoppingToken) { await orders.SaveAsync(1); }")]
     [InlineData("stoppingToken) { foreach (var id in new[] { 1, 2 }) { await orders.SaveAsync(id); } }")]
-    public Task A_worker_that_stops_or_only_reads_is_not(string body) => VerifyAsync(Worker(body));
+    public Task A_worker_that_stops_or_only_reads_is_not_reported(string body) => VerifyAsync(CreateWorkerSource(body));
 
     [Theory]
     [InlineData("public override Task StopAsync(CancellationToken token) => base.StopAsync(token);")]
     [InlineData("private readonly CancellationTokenSource _stop = new();")]
-    public Task Nor_is_one_with_its_own_way_to_stop(string members) =>
-        VerifyAsync(Worker("stoppingToken) { while (true) { await orders.SaveAsync(1); } }", members));
+    public Task A_worker_with_its_own_stop_mechanism_is_not_reported(string members) =>
+        VerifyAsync(CreateWorkerSource("stoppingToken) { while (true) { await orders.SaveAsync(1); } }", members));
 
     [Fact]
-    public Task Killing_another_process_is_not() =>
+    public Task Killing_another_process_is_not_reported() =>
         VerifyAsync(
             """
             Host.CreateApplicationBuilder(args).Build().Run();

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof5006Tests
 {
-    private static string Program(string statements, string endpoints = "app.MapGet(\"/orders\", () => 1);") =>
+    private static string CreateProgram(string statements, string endpoints = "app.MapGet(\"/orders\", () => 1);") =>
         $$"""
             using Microsoft.EntityFrameworkCore;
             var builder = WebApplication.CreateBuilder(args);
@@ -31,12 +31,12 @@ public sealed class Spof5006Tests
     [InlineData("if (!app.Environment.IsDevelopment()) { orders.Database.[|Migrate|](); }")]
     [InlineData("try { orders.Database.[|Migrate|](); } catch (Exception e) { app.Logger.LogError(e, \"migration\"); throw; }")]
     [InlineData("Prepare(orders); static void Prepare(Orders context) { context.Database.[|Migrate|](); }")]
-    public Task A_service_that_migrates_at_its_start_is_reported(string statements) => VerifyAsync(Program(statements));
+    public Task A_service_that_migrates_at_startup_is_reported(string statements) => VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public Task However_it_is_reached() =>
+    public Task A_startup_migration_is_reported_however_it_is_called() =>
         VerifyAsync(
-            Program("app.MigrateOrders();"),
+            CreateProgram("app.MigrateOrders();"),
             """
             using Microsoft.EntityFrameworkCore;
             static class Migrations
@@ -64,12 +64,13 @@ public sealed class Spof5006Tests
     [InlineData("orders.Database.GetPendingMigrations();")]
     [InlineData("orders.Database.EnsureDeleted();")]
     [InlineData("orders.Database.CanConnect();")]
-    public Task A_choice_a_request_and_a_question_are_not(string statements) => VerifyAsync(Program(statements));
+    public Task Conditional_migrations_migrations_in_requests_and_status_queries_are_not_reported(string statements) =>
+        VerifyAsync(CreateProgram(statements));
 
     [Fact]
-    public Task A_program_that_only_migrates_is_not() => VerifyAsync(Program("orders.Database.Migrate();", ""));
+    public Task A_program_that_only_migrates_is_not_reported() => VerifyAsync(CreateProgram("orders.Database.Migrate();", ""));
 
     [Fact]
-    public Task Nor_is_a_method_of_another_type() =>
-        VerifyAsync(Program("new Tool().Migrate();") + "class Tool { public void Migrate() { } }");
+    public Task A_Migrate_method_of_another_type_is_not_reported() =>
+        VerifyAsync(CreateProgram("new Tool().Migrate();") + "class Tool { public void Migrate() { } }");
 }

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof5007Tests
 {
-    /// <summary>The declarations of Aspire that an AppHost uses, in one assembly.</summary>
+    /// <summary>The Aspire declarations that an AppHost uses, in one assembly.</summary>
     private static readonly (string, string) Aspire = (
         "Aspire.Hosting",
         """
@@ -108,7 +108,7 @@ public sealed class Spof5007Tests
         "var db = builder.AddPostgres(\"db\"); Own.Publish(db); builder.AddProject<Orders>(\"orders\").WithReference(db);"
     )]
     [InlineData("var db = builder.AddPostgres(args[0]); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    public Task A_store_that_is_deployed_otherwise_or_used_by_nobody_is_not(string statements) =>
+    public Task A_store_that_is_deployed_differently_or_unused_is_not_reported(string statements) =>
         VerifyAsync(
             statements,
             """
@@ -128,5 +128,5 @@ public sealed class Spof5007Tests
     [InlineData(
         "var orders = builder.AddProject<Orders>(\"orders\").WithExternalHttpEndpoints(); if (args.Length > 0) { orders.WithReplicas(3); }"
     )]
-    public Task A_project_with_several_or_with_a_scale_of_its_own_is_not(string statements) => VerifyAsync(statements);
+    public Task A_project_with_several_replicas_or_its_own_scaling_is_not_reported(string statements) => VerifyAsync(statements);
 }

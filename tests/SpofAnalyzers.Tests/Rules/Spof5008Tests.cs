@@ -37,10 +37,10 @@ public sealed class Spof5008Tests
     private static readonly RuleTest Test = new() { Analyzer = new OptInRulesAnalyzer(), Rule = "SPOF5008" };
 
     [Fact]
-    public Task Only_routes_that_ask_something_have_a_note() => Test.VerifyAsync(Shop);
+    public Task Only_routes_with_dependencies_have_a_note() => Test.VerifyAsync(Shop);
 
     [Fact]
-    public async Task The_note_tells_what_is_needed_from_what_is_spared() =>
+    public async Task The_note_distinguishes_hard_from_soft_dependencies() =>
         Assert.Equal(
             [
                 "GET /offers requires 'Offers'",

@@ -12,7 +12,7 @@ public sealed class Spof5009Tests
     [InlineData(false, "try { await gauge.Read(); } catch (Exception e) { Console.WriteLine(e); }")]
     [InlineData(false, "_ = gauge.Read();")]
     [InlineData(false, "await Task.Delay(5, end);")]
-    public Task A_loop_that_lets_a_remote_failure_through_is_reported(bool isReported, string round) =>
+    public Task A_loop_that_does_not_handle_a_remote_failure_is_reported(bool isReported, string round) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5009" }.VerifyAsync(
             isReported,
             $$"""

@@ -5,7 +5,7 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>While somebody types, most of what the rules see does not compile.</summary>
+/// <summary>Tests incomplete code, because most code does not compile while it is being typed.</summary>
 public sealed class UnfinishedCodeTests
 {
     private const string Program = """
@@ -31,7 +31,7 @@ public sealed class UnfinishedCodeTests
         """;
 
     [Fact]
-    public async Task Code_that_breaks_off_anywhere_does_not_make_a_rule_throw()
+    public async Task Code_truncated_anywhere_does_not_make_a_rule_throw()
     {
         for (var length = 40; length < Program.Length; length += 41)
         {
@@ -40,7 +40,7 @@ public sealed class UnfinishedCodeTests
     }
 
     [Fact]
-    public async Task Code_with_a_hole_anywhere_does_not_make_a_rule_throw()
+    public async Task Code_with_text_missing_anywhere_does_not_make_a_rule_throw()
     {
         for (var start = 0; start + 9 < Program.Length; start += 59)
         {

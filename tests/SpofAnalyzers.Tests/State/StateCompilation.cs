@@ -6,12 +6,16 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.State;
 
-/// <summary>Compiles sources as the tool sees them and extracts the facts.</summary>
+/// <summary>Compiles sources as the tool does and extracts the facts.</summary>
 internal static class StateCompilation
 {
-    public static CSharpCompilation Of(params string[] sources) => Named("Shop", [], sources);
+    public static CSharpCompilation Compile(params string[] sources) => CompileAssembly("Shop", [], sources);
 
-    public static CSharpCompilation Named(string assembly, IEnumerable<MetadataReference> references, params string[] sources)
+    public static CSharpCompilation CompileAssembly(
+        string assembly,
+        IEnumerable<MetadataReference> references,
+        params string[] sources
+    )
     {
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None);
         var trees = sources
@@ -32,15 +36,15 @@ internal static class StateCompilation
         return compilation;
     }
 
-    public static FactContext Context(Compilation compilation, FactOptions? options = null) =>
+    public static FactContext CreateContext(Compilation compilation, FactOptions? options = null) =>
         new(compilation, ConfigurationView.Empty, options ?? FactOptions.Default);
 
-    public static IReadOnlyList<StateFact> Facts(FactContext context) =>
-        StateFacts.Extract(
+    public static IReadOnlyList<StateFact> ExtractFacts(FactContext context) =>
+        StateFactExtractor.Extract(
             context,
             [.. context.Compilation.SyntaxTrees.Where(t => !t.FilePath.EndsWith(".g.cs", StringComparison.Ordinal))],
             default
         );
 
-    public static IReadOnlyList<StateFact> Facts(params string[] sources) => Facts(Context(Of(sources)));
+    public static IReadOnlyList<StateFact> ExtractFacts(params string[] sources) => ExtractFacts(CreateContext(Compile(sources)));
 }

@@ -35,10 +35,10 @@ public sealed class StateFactsTests
     public async Task The_tool_finds_what_the_compiler_reports(Spof4001Case row)
     {
         var reported = await new Harness.RuleTest { Analyzer = new Spof4001Analyzer() }.RunAsync(row.Source);
-        var context = StateCompilation.Context(StateCompilation.Of(row.Source));
+        var context = StateCompilation.CreateContext(StateCompilation.Compile(row.Source));
         var found = StateCompilation
-            .Facts(context)
-            .Select(f => Spof4001.JudgeState(f, context))
+            .ExtractFacts(context)
+            .Select(f => Spof4001.AnalyzeState(f, context))
             .OfType<RuleFinding>()
             .Select(f => f.ToDiagnostic(context.Compilation));
         Assert.Equal(reported.Select(Show), found.Select(Show));
@@ -48,21 +48,21 @@ public sealed class StateFactsTests
     }
 
     [Fact]
-    public void A_fact_names_container_element_and_both_sites()
+    public void A_fact_names_the_collection_the_element_and_both_locations()
     {
-        var fact = Assert.Single(StateCompilation.Facts(Store));
+        var fact = Assert.Single(StateCompilation.ExtractFacts(Store));
         Assert.Equal("Dictionary<Guid, Order>", fact.Description);
-        Assert.Equal("Order", fact.Element);
+        Assert.Equal("Order", fact.ElementDescription);
         Assert.Equal(StateShape.Map, fact.Shape);
-        Assert.Equal(6, fact.Insertion!.GetLineSpan().StartLinePosition.Line);
-        Assert.Equal(8, fact.Removal!.GetLineSpan().StartLinePosition.Line);
+        Assert.Equal(6, fact.InsertionLocation!.GetLineSpan().StartLinePosition.Line);
+        Assert.Equal(8, fact.RemovalLocation!.GetLineSpan().StartLinePosition.Line);
     }
 
     [Fact]
     public void A_file_without_candidates_is_not_bound()
     {
-        var context = StateCompilation.Context(
-            StateCompilation.Of(
+        var context = StateCompilation.CreateContext(
+            StateCompilation.Compile(
                 """
                 var builder = WebApplication.CreateBuilder(args);
                 builder.Services.AddSingleton<Clock>();
@@ -87,50 +87,50 @@ public sealed class StateFactsTests
                 """
             )
         );
-        Assert.Empty(StateCompilation.Facts(context));
-        Assert.Equal(0, context.BoundFiles);
+        Assert.Empty(StateCompilation.ExtractFacts(context));
+        Assert.Equal(0, context.SemanticModelCount);
     }
 
     [Fact]
-    public void Only_files_that_matter_are_bound()
+    public void Only_relevant_files_are_bound()
     {
-        var context = StateCompilation.Context(
-            StateCompilation.Of(
+        var context = StateCompilation.CreateContext(
+            StateCompilation.Compile(
                 Store,
                 "public static class Unrelated { public static string Name(object o) => o.ToString() ?? \"\"; }",
                 "public sealed class Caller(OrderBook book) { public void Buy(Order order) => book.Place(order); }"
             )
         );
-        Assert.Single(StateCompilation.Facts(context));
-        Assert.Equal(2, context.BoundFiles);
+        Assert.Single(StateCompilation.ExtractFacts(context));
+        Assert.Equal(2, context.SemanticModelCount);
     }
 
     [Fact]
-    public void Facts_are_given_for_the_wanted_files_only()
+    public void Facts_are_returned_only_for_the_requested_files()
     {
-        var context = StateCompilation.Context(StateCompilation.Of(Store, "public static class Empty;"));
+        var context = StateCompilation.CreateContext(StateCompilation.Compile(Store, "public static class Empty;"));
         var other = context.Compilation.SyntaxTrees.Single(t => t.FilePath == "File1.cs");
-        Assert.Empty(StateFacts.Extract(context, [other], default));
+        Assert.Empty(StateFactExtractor.Extract(context, [other], default));
     }
 
     [Theory]
     [InlineData("Shop.Domain", 1)]
     [InlineData("Vendor.Sdk", 0)]
-    public void Types_of_a_sister_project_are_domain_content_and_those_of_a_vendor_are_not(string assembly, int facts)
+    public void Types_of_a_sibling_project_are_domain_content_and_vendor_types_are_not(string assembly, int facts)
     {
-        var domain = StateCompilation.Named(
+        var domain = StateCompilation.CompileAssembly(
             assembly,
             [],
             "namespace Domain; public sealed record Order(Guid Id, decimal Total);"
         );
         using var image = new MemoryStream();
         Assert.True(domain.Emit(image).Success);
-        var shop = StateCompilation.Named(
+        var shop = StateCompilation.CompileAssembly(
             "Shop.Orders",
             [MetadataReference.CreateFromImage(image.ToArray())],
             Store.Replace("public sealed record Order(Guid Id, decimal Total);", "using Domain;")
         );
-        Assert.Equal(facts, StateCompilation.Facts(StateCompilation.Context(shop)).Count);
+        Assert.Equal(facts, StateCompilation.ExtractFacts(StateCompilation.CreateContext(shop)).Count);
     }
 
     [Theory]
@@ -142,7 +142,9 @@ public sealed class StateFactsTests
         Assert.Equal(
             facts,
             StateCompilation
-                .Facts(StateCompilation.Context(StateCompilation.Of(Store), new FactOptions { ApplicationKind = kind }))
+                .ExtractFacts(
+                    StateCompilation.CreateContext(StateCompilation.Compile(Store), new FactOptions { ApplicationKind = kind })
+                )
                 .Count
         );
 
@@ -151,8 +153,11 @@ public sealed class StateFactsTests
     [InlineData("OrderBook")]
     public void Ignored_types_are_facts_without_a_finding(string name)
     {
-        var context = StateCompilation.Context(StateCompilation.Of(Store), new FactOptions { StateTypesIgnored = [name] });
-        Assert.Null(Spof4001.JudgeState(Assert.Single(StateCompilation.Facts(context)), context));
+        var context = StateCompilation.CreateContext(
+            StateCompilation.Compile(Store),
+            new FactOptions { IgnoredStateTypes = [name] }
+        );
+        Assert.Null(Spof4001.AnalyzeState(Assert.Single(StateCompilation.ExtractFacts(context)), context));
     }
 
     [Theory]
@@ -170,16 +175,19 @@ public sealed class StateFactsTests
                 public static void Take(Lease lease) => Leases.Add(lease);
             }
             """;
-        Assert.Empty(StateCompilation.Facts(Source));
-        var context = StateCompilation.Context(StateCompilation.Of(Source), new FactOptions { StateTypesCritical = [name] });
-        Assert.Equal(StateTier.A, Assert.Single(StateCompilation.Facts(context)).Tier);
+        Assert.Empty(StateCompilation.ExtractFacts(Source));
+        var context = StateCompilation.CreateContext(
+            StateCompilation.Compile(Source),
+            new FactOptions { CriticalStateTypes = [name] }
+        );
+        Assert.Equal(StateTier.A, Assert.Single(StateCompilation.ExtractFacts(context)).Tier);
     }
 
     public static TheoryData<string> BrokenPrograms =>
         [.. Spof4001CriticalCases.All.Where(c => c.Number is "P02" or "P08" or "P11" or "P25" or "P28").Select(c => c.Number)];
 
     [Theory, MemberData(nameof(BrokenPrograms))]
-    public void Programs_that_are_being_typed_are_survived(string number)
+    public void Incomplete_programs_do_not_cause_an_exception(string number)
     {
         var source = Spof4001CriticalCases.All.Single(c => c.Number == number).Source.Replace("[|", "").Replace("|]", "");
         for (var length = 40; length < source.Length; length += 37)
@@ -193,8 +201,8 @@ public sealed class StateFactsTests
                     Harness.ReferenceBag.All,
                     new CSharpCompilationOptions(OutputKind.ConsoleApplication)
                 );
-                var context = StateCompilation.Context(compilation);
-                Assert.All(StateCompilation.Facts(context), f => Assert.NotNull(f.Insertion));
+                var context = StateCompilation.CreateContext(compilation);
+                Assert.All(StateCompilation.ExtractFacts(context), f => Assert.NotNull(f.InsertionLocation));
             }
         }
     }
@@ -202,22 +210,22 @@ public sealed class StateFactsTests
     [Fact]
     public void Queues_drained_by_a_hosted_service_are_facts_for_another_rule()
     {
-        var context = StateCompilation.Context(
-            StateCompilation.Of(Spof4001CriticalCases.All.Single(c => c.Number == "P08").Source)
+        var context = StateCompilation.CreateContext(
+            StateCompilation.Compile(Spof4001CriticalCases.All.Single(c => c.Number == "P08").Source)
         );
-        var fact = Assert.Single(StateCompilation.Facts(context));
+        var fact = Assert.Single(StateCompilation.ExtractFacts(context));
         Assert.True(fact.IsDrainedByHostedService);
-        Assert.Null(Spof4001.JudgeState(fact, context));
+        Assert.Null(Spof4001.AnalyzeState(fact, context));
     }
 
     [Fact]
     public void Outbox_persistence_is_a_fact_for_another_rule()
     {
-        var context = StateCompilation.Context(
-            StateCompilation.Of(Spof4001CriticalCases.All.Single(c => c.Number == "P09").Source)
+        var context = StateCompilation.CreateContext(
+            StateCompilation.Compile(Spof4001CriticalCases.All.Single(c => c.Number == "P09").Source)
         );
-        var fact = Assert.Single(StateCompilation.Facts(context));
+        var fact = Assert.Single(StateCompilation.ExtractFacts(context));
         Assert.True(fact.IsMessagingPersistence);
-        Assert.Null(Spof4001.JudgeState(fact, context));
+        Assert.Null(Spof4001.AnalyzeState(fact, context));
     }
 }

@@ -10,7 +10,7 @@ public sealed class ConfigurationKeyTests
     [InlineData("customconnstr_Main", "ConnectionStrings:Main")]
     [InlineData("services__inventory__http__0", "services:inventory:http:0")]
     [InlineData("Redis:Endpoint", "Redis:Endpoint")]
-    public void Spellings_of_a_key_are_one(string name, string expected) =>
+    public void Different_spellings_of_a_key_are_equal(string name, string expected) =>
         Assert.Equal(expected, ConfigurationKey.Normalize(name));
 
     [Fact]
@@ -26,8 +26,8 @@ public sealed class ConfigurationKeyTests
     [InlineData("ASPNETCORE_ENVIRONMENT", false)]
     [InlineData("Database", false)]
     [InlineData("Ghost", false)]
-    public void The_last_word_says_whether_a_bare_word_is_a_host(string key, bool expected) =>
-        Assert.Equal(expected, ConfigurationKey.SaysHost(key));
+    public void The_last_word_of_a_key_determines_whether_a_plain_word_is_a_host(string key, bool expected) =>
+        Assert.Equal(expected, ConfigurationKey.IsHostKey(key));
 
     [Theory]
     [InlineData("AllowedHosts", true)]
@@ -37,8 +37,8 @@ public sealed class ConfigurationKeyTests
     [InlineData("Auth:Issuer", true)]
     [InlineData("Payments:BaseUrl", false)]
     [InlineData("Auth:Authority", false)]
-    public void Listeners_origins_and_identifiers_are_no_endpoints(string key, bool expected) =>
-        Assert.Equal(expected, ConfigurationKey.IsNeverEndpoint(key));
+    public void Listeners_origins_and_identifiers_are_not_endpoints(string key, bool expected) =>
+        Assert.Equal(expected, ConfigurationKey.IsNonEndpointKey(key));
 
     [Theory]
     [InlineData("OTEL_EXPORTER_OTLP_ENDPOINT", true)]
@@ -46,6 +46,6 @@ public sealed class ConfigurationKeyTests
     [InlineData("Jaeger:AgentHost", true)]
     [InlineData("Zip:Kind", false)]
     [InlineData("ORDERS_URL", false)]
-    public void Addresses_of_trace_collectors_are_known_by_their_key(string key, bool expected) =>
+    public void Trace_collector_addresses_are_recognized_by_their_key(string key, bool expected) =>
         Assert.Equal(expected, ConfigurationKey.IsTelemetry(key));
 }

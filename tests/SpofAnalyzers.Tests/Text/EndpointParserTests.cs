@@ -27,11 +27,11 @@ public sealed class EndpointParserTests
     [InlineData("http://+:8080;http://*:8081", "http://0.0.0.0:8080 http://0.0.0.0:8081")]
     [InlineData("http://${API_HOST:-api}:8080/x", "http://${api_host:-api}:8080/x")]
     [InlineData("https://hooks.slack.com/services/T024BE7LD/B0/x8JDs7vJ2kP0aQw93Zk1Lm4N", "https://hooks.slack.com/services/***")]
-    public void Uris_give_their_hosts(string value, string expected)
+    public void Hosts_are_parsed_from_URIs(string value, string expected)
     {
         var parsed = EndpointParser.Parse(value);
         Assert.Equal(AddressForm.Uri, parsed.Form);
-        Assert.Equal(expected, Show(parsed));
+        Assert.Equal(expected, Format(parsed));
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public sealed class EndpointParserTests
     [InlineData("Hello, world!")]
     [InlineData("a=b;c=d")]
     [InlineData("")]
-    public void Other_values_name_no_endpoint(string value) => Assert.Empty(EndpointParser.Parse(value).Endpoints);
+    public void Other_values_have_no_endpoint(string value) => Assert.Empty(EndpointParser.Parse(value).Endpoints);
 
     [Theory]
     [InlineData(
@@ -99,12 +99,12 @@ public sealed class EndpointParserTests
         "Unknown",
         "https://westeurope-1.in.applicationinsights.azure.com"
     )]
-    public void Connection_strings_give_provider_and_hosts(string value, string provider, string expected)
+    public void Provider_and_hosts_are_parsed_from_connection_strings(string value, string provider, string expected)
     {
         var parsed = EndpointParser.Parse(value);
         Assert.Equal(AddressForm.ConnectionString, parsed.Form);
         Assert.Equal(provider, parsed.Provider.ToString());
-        Assert.Equal(expected, Show(parsed));
+        Assert.Equal(expected, Format(parsed));
     }
 
     [Fact]
@@ -112,10 +112,10 @@ public sealed class EndpointParserTests
         Assert.Null(Assert.Single(EndpointParser.Parse("Host=a;Password=\"x;Database=part\"").Endpoints).Database);
 
     [Fact]
-    public void A_comma_is_a_port_for_Sql_Server_and_the_next_host_for_PostgreSql()
+    public void A_comma_precedes_a_port_for_SQL_Server_and_separates_hosts_for_PostgreSql()
     {
-        Assert.Equal("a:5432", Show(EndpointParser.Parse("Server=a,5432", ConnectionProvider.SqlServer)));
-        Assert.Equal("a b", Show(EndpointParser.Parse("Server=a,b", ConnectionProvider.PostgreSql)));
+        Assert.Equal("a:5432", Format(EndpointParser.Parse("Server=a,5432", ConnectionProvider.SqlServer)));
+        Assert.Equal("a b", Format(EndpointParser.Parse("Server=a,b", ConnectionProvider.PostgreSql)));
     }
 
     [Theory]
@@ -127,11 +127,11 @@ public sealed class EndpointParserTests
     [InlineData("r1:6379,r2:6379,serviceName=mymaster,ssl=true", "r1:6379 r2:6379", "serviceName=mymaster")]
     [InlineData("c.redis.cache.windows.net:6380,password=pw==,ssl=True", "c.redis.cache.windows.net:6380", "")]
     [InlineData("cache,defaultDatabase=3,user=u,password=p", "cache db 3", "")]
-    public void Redis_strings_give_hosts_and_options(string value, string hosts, string options)
+    public void Hosts_and_options_are_parsed_from_Redis_connection_strings(string value, string hosts, string options)
     {
         var parsed = EndpointParser.Parse(value);
         Assert.Equal(AddressForm.RedisConfiguration, parsed.Form);
-        Assert.Equal(hosts, Show(parsed));
+        Assert.Equal(hosts, Format(parsed));
         Assert.Equal(options, string.Join(" ", parsed.Options));
     }
 
@@ -144,7 +144,7 @@ public sealed class EndpointParserTests
     {
         var parsed = EndpointParser.Parse(value);
         Assert.Equal(AddressForm.HostAndPort, parsed.Form);
-        Assert.Equal(expected, Show(parsed));
+        Assert.Equal(expected, Format(parsed));
     }
 
     [Fact]
@@ -160,20 +160,20 @@ public sealed class EndpointParserTests
     [InlineData("Server=a,b;Port=3306;Load Balance=FailOver;DNS Check Interval=30", "dnsCheckInterval=30 loadBalance=failover")]
     [InlineData("mongodb://a/?directConnection=true&replicaSet=rs0", "directConnection replicaSet=rs0")]
     [InlineData("mongodb+srv://c.mongodb.net/db", "srv")]
-    public void Failover_options_have_one_spelling(string value, string expected) =>
+    public void Failover_options_are_normalized(string value, string expected) =>
         Assert.Equal(expected, string.Join(" ", EndpointParser.Parse(value).Options));
 
     [Fact]
     public void Keywords_ignore_case_and_spaces_and_drop_credentials()
     {
-        var keywords = ConnectionKeywords.Read("server=a;User ID=sa;PASSWORD=p;Connect Timeout=5")!;
+        var keywords = ConnectionKeywords.Parse("server=a;User ID=sa;PASSWORD=p;Connect Timeout=5")!;
         Assert.Equal("5", keywords["connecttimeout"]);
         Assert.Null(keywords["password"]);
         Assert.Null(keywords["userid"]);
         Assert.True(keywords.Has("password"));
     }
 
-    internal static string Show(ParsedAddress parsed) =>
+    internal static string Format(ParsedAddress parsed) =>
         string.Join(
             " ",
             parsed.Endpoints.Select(e =>

@@ -13,8 +13,8 @@ public sealed class HealthProbeTests
     [InlineData("Health:Url", false)]
     [InlineData("HealthRecords:BaseUrl", false)]
     [InlineData("Hcm:Url", false)]
-    public void A_key_is_a_probe_only_when_it_speaks_of_checks(string key, bool expected) =>
-        Assert.Equal(expected, HealthProbe.IsKey(key));
+    public void A_key_is_a_probe_only_if_it_mentions_checks(string key, bool expected) =>
+        Assert.Equal(expected, HealthCheckAddresses.IsHealthCheckKey(key));
 
     [Theory]
     [InlineData("/hc", true)]
@@ -27,5 +27,5 @@ public sealed class HealthProbeTests
     [InlineData("/", false)]
     [InlineData(null, false)]
     public void A_path_is_a_probe_only_when_it_ends_in_a_health_page(string? path, bool expected) =>
-        Assert.Equal(expected, HealthProbe.IsPath(path));
+        Assert.Equal(expected, HealthCheckAddresses.IsHealthCheckPath(path));
 }

@@ -8,7 +8,7 @@ public sealed class HostClassifierTests
 
     [Theory, MemberData(nameof(Vectors))]
     public void Hosts_are_classified_by_their_text(string host, string expected) =>
-        Assert.Equal(expected, HostClassifier.Classify(host, HostContext.Empty).Class.ToString());
+        Assert.Equal(expected, HostClassifier.Classify(host, HostClassifierOptions.Empty).Class.ToString());
 
     [Theory]
     [InlineData("api.stripe.com", "payments")]
@@ -21,13 +21,16 @@ public sealed class HostClassifierTests
     [InlineData("o1.ingest.sentry.io", "telemetry")]
     [InlineData("otlp.nr-data.net", "telemetry")]
     public void Third_parties_have_a_category(string host, string category) =>
-        Assert.Equal(new HostVerdict(HostClass.Saas, category), HostClassifier.Classify(host, HostContext.Empty));
+        Assert.Equal(
+            new HostClassification(HostClass.Saas, category),
+            HostClassifier.Classify(host, HostClassifierOptions.Empty)
+        );
 
     [Fact]
     public void The_path_decides_where_a_service_shares_its_host_with_a_site() =>
         Assert.Equal(
             "compliance",
-            HostClassifier.Classify("www.google.com", HostContext.Empty, "/recaptcha/api/siteverify").Category
+            HostClassifier.Classify("www.google.com", HostClassifierOptions.Empty, "/recaptcha/api/siteverify").Category
         );
 
     [Theory]
@@ -41,18 +44,21 @@ public sealed class HostClassifierTests
     public void Own_domains_are_given_as_suffix_or_as_registrable_name(string host, string expected) =>
         Assert.Equal(
             expected,
-            HostClassifier.Classify(host, new HostContext(["contoso", "fabrikam.net"], [], [])).Class.ToString()
+            HostClassifier.Classify(host, new HostClassifierOptions(["contoso", "fabrikam.net"], [], [])).Class.ToString()
         );
 
     [Fact]
-    public void Options_add_third_parties_and_managed_suffixes_whatever_the_name_looks_like()
+    public void Options_add_third_parties_and_managed_suffixes_regardless_of_the_name()
     {
-        var context = new HostContext(
+        var context = new HostClassifierOptions(
             ["fabrikam"],
             [new("payments.bank.eu", "payments"), new("stripe.proxy", "payments")],
             [".ha.fabrikam.net", "listener.corp"]
         );
-        Assert.Equal(new HostVerdict(HostClass.Saas, "payments"), HostClassifier.Classify("api.payments.bank.eu", context));
+        Assert.Equal(
+            new HostClassification(HostClass.Saas, "payments"),
+            HostClassifier.Classify("api.payments.bank.eu", context)
+        );
         Assert.Equal(HostClass.CloudManaged, HostClassifier.Classify("sql.ha.fabrikam.net", context).Class);
         Assert.Equal(HostClass.Saas, HostClassifier.Classify("stripe.proxy", context).Class);
         Assert.Equal(HostClass.CloudManaged, HostClassifier.Classify("sql01.listener.corp", context).Class);
@@ -69,5 +75,5 @@ public sealed class HostClassifierTests
     [InlineData("s3.internal", false)]
     [InlineData("db.zone1.corp", false)]
     public void A_number_at_the_end_of_the_first_label_means_one_machine(string host, bool expected) =>
-        Assert.Equal(expected, HostClassifier.IsNumbered(host));
+        Assert.Equal(expected, HostClassifier.HasInstanceNumber(host));
 }

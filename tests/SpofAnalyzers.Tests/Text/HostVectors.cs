@@ -2,7 +2,7 @@ using Spof.Text;
 
 namespace SpofAnalyzers.Tests.Text;
 
-/// <summary>Hosts and what they are.</summary>
+/// <summary>Host names with their expected classification.</summary>
 internal static class HostVectors
 {
     public static IReadOnlyList<(string Host, string Class)> All { get; } =

@@ -80,15 +80,15 @@ public sealed class HostileTextTests
                 foreach (var endpoint in EndpointParser.Parse(value, (ConnectionProvider)random.Next(15)).Endpoints)
                 {
                     Assert.NotEmpty(endpoint.Host);
-                    HostClassifier.Classify(endpoint.Host, HostContext.Empty, endpoint.Path);
+                    HostClassifier.Classify(endpoint.Host, HostClassifierOptions.Empty, endpoint.Path);
                 }
 
-                HostClassifier.Classify(value, HostContext.Empty);
-                HostClassifier.IsNumbered(value);
-                Redaction.Text(value);
-                Redaction.LooksSecret(value);
-                ConfigurationKey.SaysHost(value);
-                ConfigurationKey.IsNeverEndpoint(value);
+                HostClassifier.Classify(value, HostClassifierOptions.Empty);
+                HostClassifier.HasInstanceNumber(value);
+                Redaction.RedactText(value);
+                Redaction.IsLikelySecret(value);
+                ConfigurationKey.IsHostKey(value);
+                ConfigurationKey.IsNonEndpointKey(value);
                 JsonReader.Parse("{" + value);
             }
             catch (Exception e) when (e is not Xunit.Sdk.XunitException)
@@ -106,10 +106,10 @@ public sealed class HostileTextTests
     [InlineData(';')]
     [InlineData(',')]
     [InlineData('@')]
-    public void Long_texts_are_read_in_reasonable_steps(char c)
+    public void Long_texts_are_read_efficiently(char c)
     {
         var text = new string(c, 200_000);
         Assert.Empty(EndpointParser.Parse(text).Endpoints);
-        Assert.NotNull(Redaction.Text(text));
+        Assert.NotNull(Redaction.RedactText(text));
     }
 }

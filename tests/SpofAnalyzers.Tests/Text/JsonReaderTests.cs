@@ -18,11 +18,14 @@ public sealed class JsonReaderTests
                 """
         );
         Assert.Null(result.Error);
-        Assert.Equal(["A:B=1", "A:C:0=true", "A:C:1="], JsonSettings.Flatten(result.Root!).Select(s => $"{s.Key}={s.Value}"));
+        Assert.Equal(
+            ["A:B=1", "A:C:0=true", "A:C:1="],
+            JsonSettingsFlattener.Flatten(result.Root!).Select(s => $"{s.Key}={s.Value}")
+        );
     }
 
     [Fact]
-    public void Keys_and_values_know_their_place()
+    public void Keys_and_values_record_their_location()
     {
         const string text = """
             {
@@ -31,15 +34,18 @@ public sealed class JsonReaderTests
               }
             }
             """;
-        var setting = Assert.Single(JsonSettings.Flatten(JsonReader.Parse(text).Root!));
-        Assert.Equal((3, 5), (setting.KeyAt.Line, setting.KeyAt.Column));
-        Assert.Equal((3, 13), (setting.ValueAt.Line, setting.ValueAt.Column));
-        Assert.Equal("\"Host=pg\"", text.Substring(setting.ValueAt.Offset, setting.ValueLength));
+        var setting = Assert.Single(JsonSettingsFlattener.Flatten(JsonReader.Parse(text).Root!));
+        Assert.Equal((3, 5), (setting.KeyPosition.Line, setting.KeyPosition.Column));
+        Assert.Equal((3, 13), (setting.ValuePosition.Line, setting.ValuePosition.Column));
+        Assert.Equal("\"Host=pg\"", text.Substring(setting.ValuePosition.Offset, setting.ValueLength));
     }
 
     [Fact]
     public void The_first_column_after_a_byte_order_mark_is_one() =>
-        Assert.Equal((1, 1), (JsonReader.Parse("\uFEFF{}").Root!.At.Line, JsonReader.Parse("\uFEFF{}").Root!.At.Column));
+        Assert.Equal(
+            (1, 1),
+            (JsonReader.Parse("\uFEFF{}").Root!.Position.Line, JsonReader.Parse("\uFEFF{}").Root!.Position.Column)
+        );
 
     [Fact]
     public void Escapes_are_decoded() =>
@@ -56,12 +62,12 @@ public sealed class JsonReaderTests
     [InlineData("{} x", "after the end", 1, 4)]
     [InlineData("[\"\\q\"]", "escape", 1, 3)]
     [InlineData("[1] /* x", "comment is not closed", 1, 5)]
-    public void Broken_text_gives_an_error_with_its_place(string text, string reason, int line, int column)
+    public void Malformed_text_gives_an_error_with_its_location(string text, string reason, int line, int column)
     {
         var result = JsonReader.Parse(text);
         Assert.Null(result.Root);
         Assert.Contains(reason, result.Error!.Reason, StringComparison.Ordinal);
-        Assert.Equal((line, column), (result.Error.At.Line, result.Error.At.Column));
+        Assert.Equal((line, column), (result.Error.Position.Line, result.Error.Position.Column));
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class MessageTextTests
     {
         var name = new string('n', length);
 
-        Assert.Equal($"'{name}' has no standby.{rest}", MessageText.Format(Format, [name]));
+        Assert.Equal($"'{name}' has no standby.{rest}", DiagnosticMessageFormatter.Format(Format, [name]));
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public sealed class MessageTextTests
     {
         var name = "St. " + new string('n', 165);
 
-        Assert.Equal($"'{name}' has no standby. Add one.", MessageText.Format(Format, [name]));
+        Assert.Equal($"'{name}' has no standby. Add one.", DiagnosticMessageFormatter.Format(Format, [name]));
     }
 
     [Theory]
@@ -35,7 +35,10 @@ public sealed class MessageTextTests
     {
         var name = new string('n', length);
 
-        var message = MessageText.ReplaceConsequence(MessageText.Format(Format, [name]), "It runs 3 replicas.");
+        var message = DiagnosticMessageFormatter.ReplaceConsequence(
+            DiagnosticMessageFormatter.Format(Format, [name]),
+            "It runs 3 replicas."
+        );
 
         Assert.Equal($"'{name}' has no standby.{rest}", message);
     }
@@ -45,5 +48,5 @@ public sealed class MessageTextTests
     [InlineData("a b", "a and b")]
     [InlineData("a b c d e", "a, b and 3 more")]
     public void A_list_shows_two_names_and_counts_the_rest(string names, string expected) =>
-        Assert.Equal(expected, MessageText.ListNames(names.Split(' ')));
+        Assert.Equal(expected, DiagnosticMessageFormatter.ListNames(names.Split(' ')));
 }

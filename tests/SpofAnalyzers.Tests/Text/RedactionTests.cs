@@ -14,14 +14,14 @@ public sealed class RedactionTests
     [InlineData("dbpassword")]
     [InlineData("Secrets:Anything")]
     [InlineData("Pwd")]
-    public void Keys_that_speak_of_a_secret_are_secret(string key) => Assert.True(Redaction.IsSecretKey(key));
+    public void Keys_that_mention_a_secret_are_secret(string key) => Assert.True(Redaction.IsSecretKey(key));
 
     [Theory]
     [InlineData("Host=db;Password='one;two=three';Database=shop")]
     [InlineData("Host=db;Password=\"one;two;three\";Database=shop")]
     [InlineData("Host=db;Password={one;two};Database=shop")]
     public void A_quoted_password_is_masked_with_its_separators(string text) =>
-        Assert.Equal("Host=db;Password=***;Database=shop", ShownText.TextToShow(text, isName: false));
+        Assert.Equal("Host=db;Password=***;Database=shop", LiteralRedactor.RedactLiteral(text, isName: false));
 
     [Theory]
     [InlineData("DB_HOST")]
@@ -33,7 +33,7 @@ public sealed class RedactionTests
     [InlineData("ConnectionStrings:Main")]
     [InlineData("Passenger")]
     [InlineData("ASPNETCORE_ENVIRONMENT")]
-    public void Other_keys_are_not(string key) => Assert.False(Redaction.IsSecretKey(key));
+    public void Other_keys_are_not_secret(string key) => Assert.False(Redaction.IsSecretKey(key));
 
     [Theory]
     [InlineData("eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.abc")]
@@ -44,7 +44,7 @@ public sealed class RedactionTests
     [InlineData("user:pw@host")]
     [InlineData("Password=x")]
     [InlineData("-----BEGIN PRIVATE KEY-----")]
-    public void Values_with_the_shape_of_a_secret_are_secret(string value) => Assert.True(Redaction.LooksSecret(value));
+    public void Values_with_the_shape_of_a_secret_are_secret(string value) => Assert.True(Redaction.IsLikelySecret(value));
 
     [Theory]
     [InlineData("orders-db")]
@@ -56,7 +56,7 @@ public sealed class RedactionTests
     [InlineData("/var/lib/postgresql/data")]
     [InlineData("2024-05-06T07:08:09")]
     [InlineData("")]
-    public void Ordinary_values_are_not(string value) => Assert.False(Redaction.LooksSecret(value));
+    public void Ordinary_values_are_not_secret(string value) => Assert.False(Redaction.IsLikelySecret(value));
 
     [Theory]
     [InlineData("Host=pg;Username=u;Password=hunter2;Database=o", "Host=pg;Username=***;Password=***;Database=o")]
@@ -118,7 +118,8 @@ public sealed class RedactionTests
         "Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=abc",
         "Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=***"
     )]
-    public void Text_is_shown_without_its_secrets(string text, string expected) => Assert.Equal(expected, Redaction.Text(text));
+    public void Text_is_shown_without_its_secrets(string text, string expected) =>
+        Assert.Equal(expected, Redaction.RedactText(text));
 
     [Theory]
     [InlineData(
@@ -136,13 +137,9 @@ public sealed class RedactionTests
         "cGFzcw",
         "p1.acme.com"
     )]
-    public void A_line_of_code_does_not_show_what_a_variable_carries_into_a_connection_string(
-        string line,
-        string secret,
-        string host
-    )
+    public void A_code_line_hides_a_value_that_a_variable_passes_to_a_connection_string(string line, string secret, string host)
     {
-        var shown = Redaction.CodeLine(line);
+        var shown = Redaction.RedactCodeLine(line);
         Assert.DoesNotContain(secret, shown, StringComparison.Ordinal);
         Assert.Contains(host, shown, StringComparison.Ordinal);
     }
@@ -153,9 +150,9 @@ public sealed class RedactionTests
     [InlineData("var url = \"https://hooks.slack.com/services/\" + \"T0/\" + \"abc123SECRET\";", "hooks.slack.com/services")]
     [InlineData("var url = \"https://discord.com\" + \"/api/webhooks/1/abc123SECRET\";", "discord.com")]
     [InlineData("var url = \"https://api.telegram.org/bot\" + \"12:abc123SECRET\" + \"/sendMessage\";", "api.telegram.org")]
-    public void A_line_of_code_does_not_show_the_key_of_a_webhook_in_a_literal_of_its_own(string line, string host)
+    public void A_code_line_hides_a_webhook_key_in_a_separate_literal(string line, string host)
     {
-        var shown = Redaction.CodeLine(line);
+        var shown = Redaction.RedactCodeLine(line);
         Assert.DoesNotContain("SECRET", shown, StringComparison.Ordinal);
         Assert.Contains(host, shown, StringComparison.Ordinal);
     }
@@ -164,9 +161,10 @@ public sealed class RedactionTests
     [InlineData("http.GetAsync(\"https://api.acme.com/v1/\" + \"orders\");")]
     [InlineData("builder.Services.AddHttpClient(\"stock\", c => c.BaseAddress = new Uri(configuration[\"Stock:Url\"]!));")]
     [InlineData("options.UseNpgsql(configuration.GetConnectionString(\"Orders\"));")]
-    public void A_line_of_code_without_a_secret_keeps_its_texts(string line) => Assert.Equal(line, Redaction.CodeLine(line));
+    public void A_code_line_without_a_secret_keeps_its_string_literals(string line) =>
+        Assert.Equal(line, Redaction.RedactCodeLine(line));
 
-    /// <summary>A cancellation token is no secret, and the texts of these calls are names.</summary>
+    /// <summary>A cancellation token is not a secret, and the strings in these calls are names.</summary>
     [Theory]
     [InlineData("await channel.QueueDeclareAsync(\"orders.paid\", durable: true, cancellationToken: ct);", "\"orders.paid\"")]
     [InlineData(
@@ -179,7 +177,7 @@ public sealed class RedactionTests
     )]
     [InlineData("await channel.ExchangeDeclareAsync(\"orders\", \"fanout\", cancellationToken: ct);", "(\"orders\", \"fanout\"")]
     public void The_name_of_a_queue_is_shown_beside_a_cancellation_token(string line, string name) =>
-        Assert.Contains(name, Redaction.CodeLine(line), StringComparison.Ordinal);
+        Assert.Contains(name, Redaction.RedactCodeLine(line), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("await client.ConnectAsync(\"mail\", \"joe\", \"hunter2\", cancellationToken: ct);")]
@@ -195,8 +193,8 @@ public sealed class RedactionTests
     [InlineData("await channel.QueueDeclareAsync(\"ghp_hunter2C7e42F292c6912E7710c838347Ae178B4a\", cancellationToken: ct);")]
     [InlineData("cancellationToken: hunter2")]
     [InlineData("\"CancellationToken\": \"hunter2\"")]
-    public void A_cancellation_token_lets_no_secret_through(string line) =>
-        Assert.DoesNotContain("hunter2", Redaction.CodeLine(line), StringComparison.Ordinal);
+    public void A_cancellation_token_does_not_prevent_redaction_of_a_secret(string line) =>
+        Assert.DoesNotContain("hunter2", Redaction.RedactCodeLine(line), StringComparison.Ordinal);
 
     [Theory]
     [InlineData(
@@ -208,7 +206,8 @@ public sealed class RedactionTests
     [InlineData("https://webhook.acme.com/invoice106", "https://webhook.acme.com/***")]
     [InlineData("http://hooks/api/orders", "http://hooks/api/orders")]
     [InlineData("https://api.acme.com/hooks/orders", "https://api.acme.com/hooks/orders")]
-    public void The_path_of_a_webhook_is_its_key(string text, string expected) => Assert.Equal(expected, Redaction.Text(text));
+    public void The_path_of_a_webhook_is_treated_as_a_secret(string text, string expected) =>
+        Assert.Equal(expected, Redaction.RedactText(text));
 
     [Theory]
     [InlineData("/health", "/health")]
@@ -242,5 +241,5 @@ public sealed class RedactionTests
     [InlineData("/in/b7f3c9a0-1d2e-4f5a-8b6c-7d8e9f0a1b2c", "/in/***")]
     [InlineData("/in/abcdefghijklmnopqrst12", "/in/***")]
     public void A_path_is_shown_without_tokens_and_query(string path, string expected) =>
-        Assert.Equal(expected, Redaction.Path(path));
+        Assert.Equal(expected, Redaction.RedactPath(path));
 }

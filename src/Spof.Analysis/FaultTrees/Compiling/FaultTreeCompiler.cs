@@ -1,19 +1,19 @@
 namespace Spof.Analysis.FaultTrees.Compiling;
 
-/// <summary>Validates a model, folds its constants, and passes the result to <see cref="CoherentForm"/>.</summary>
+/// <summary>Validates a model, folds its constants, and passes the result to <see cref="CoherentTreeBuilder"/>.</summary>
 internal sealed class FaultTreeCompiler
 {
     private readonly FaultTreeModel _model;
-    private readonly NameTable _names;
-    private readonly SignedGraph _graph;
-    private readonly Literal[] _gates;
+    private readonly FaultTreeSymbolTable _names;
+    private readonly SignedGateGraph _graph;
+    private readonly BooleanLiteral[] _literalByGate;
 
     private FaultTreeCompiler(FaultTreeModel model)
     {
         _model = model;
-        _names = new NameTable(model);
-        _graph = new SignedGraph(model.Events.Length);
-        _gates = new Literal[model.Gates.Length];
+        _names = new FaultTreeSymbolTable(model);
+        _graph = new SignedGateGraph(model.Events.Length);
+        _literalByGate = new BooleanLiteral[model.Gates.Length];
     }
 
     /// <inheritdoc cref="FaultTree.Compile"/>
@@ -25,91 +25,93 @@ internal sealed class FaultTreeCompiler
             {
                 throw new FaultTreeException(
                     FormattableString.Invariant($"the probability of '{e.Name}' is {q}; it lies between 0 and 1"),
-                    e.Place
+                    e.Location
                 );
             }
         }
 
         var compiler = new FaultTreeCompiler(model);
-        var order = new GateOrder(model, compiler._names);
-        var topGate = compiler.FindTop(order, top);
-        foreach (var gate in order.Order)
+        var order = new GateTopologicalOrder(model, compiler._names);
+        var topGate = compiler.FindTopGate(order, top);
+        foreach (var gate in order.SortedGates)
         {
-            compiler._gates[gate] = compiler.Evaluate(model.Gates[gate].Formula, model.Gates[gate]);
+            compiler._literalByGate[gate] = compiler.CompileFormula(model.Gates[gate].Formula, model.Gates[gate]);
         }
 
-        return new CoherentForm(model, compiler._graph).Build(compiler._gates[topGate], model.Gates[topGate]);
+        return new CoherentTreeBuilder(model, compiler._graph).Build(compiler._literalByGate[topGate], model.Gates[topGate]);
     }
 
-    private int FindTop(GateOrder order, string? top)
+    private int FindTopGate(GateTopologicalOrder order, string? top)
     {
         if (top is not null)
         {
-            return _names.TryFind(top, out var found) && found.Kind == NameKind.Gate
+            return _names.TryFind(top, out var found) && found.Kind == FaultTreeSymbolKind.Gate
                 ? found.Index
                 : throw new FaultTreeException($"there is no gate '{top}'");
         }
 
-        var roots = order.Roots().ToArray();
+        var roots = order.FindRootGates().ToArray();
         return roots.Length switch
         {
             1 => roots[0],
             0 => throw new FaultTreeException("the model has no gate"),
-            _ => throw new FaultTreeException($"several gates are used by no other one: {Some(roots)}; name the top event"),
+            _ => throw new FaultTreeException(
+                $"several gates are used by no other one: {FormatGateNames(roots)}; name the top event"
+            ),
         };
     }
 
-    private string Some(int[] gates)
+    private string FormatGateNames(int[] gates)
     {
-        const int Shown = 10;
-        return string.Join(", ", gates.Take(Shown).Select(g => $"'{_model.Gates[g].Name}'"))
-            + (gates.Length > Shown ? $" and {gates.Length - Shown} more" : "");
+        const int MaxListedNames = 10;
+        return string.Join(", ", gates.Take(MaxListedNames).Select(g => $"'{_model.Gates[g].Name}'"))
+            + (gates.Length > MaxListedNames ? $" and {gates.Length - MaxListedNames} more" : "");
     }
 
-    private Literal Evaluate(Formula formula, GateDefinition gate)
+    private BooleanLiteral CompileFormula(GateFormula formula, GateDefinition gate)
     {
         switch (formula)
         {
             case ConstantFormula constant:
-                return Literal.Constant(constant.Value);
+                return BooleanLiteral.FromConstant(constant.Value);
             case ReferenceFormula reference:
                 var found = _names.Find(reference, gate.Name);
                 return found.Kind switch
                 {
-                    NameKind.Event => new Literal(found.Index, false),
-                    NameKind.House => Literal.Constant(_model.HouseEvents[found.Index].State),
-                    _ => _gates[found.Index],
+                    FaultTreeSymbolKind.BasicEvent => new BooleanLiteral(found.Index, false),
+                    FaultTreeSymbolKind.HouseEvent => BooleanLiteral.FromConstant(_model.HouseEvents[found.Index].IsTrue),
+                    _ => _literalByGate[found.Index],
                 };
             default:
                 var operation = (OperationFormula)formula;
-                Check(operation, gate);
-                return Apply(operation, [.. operation.Arguments.Select(a => Evaluate(a, gate))], gate);
+                ValidateArguments(operation, gate);
+                return ApplyOperator(operation, [.. operation.Arguments.Select(a => CompileFormula(a, gate))], gate);
         }
     }
 
-    private Literal Apply(OperationFormula operation, Literal[] arguments, GateDefinition gate) =>
+    private BooleanLiteral ApplyOperator(OperationFormula operation, BooleanLiteral[] arguments, GateDefinition gate) =>
         operation.Operator switch
         {
-            FormulaOperator.And => _graph.AtLeast(arguments.Length, arguments, gate),
-            FormulaOperator.Nand => _graph.AtLeast(arguments.Length, arguments, gate).Negate(),
-            FormulaOperator.Or => _graph.AtLeast(1, arguments, gate),
-            FormulaOperator.Nor => _graph.AtLeast(1, arguments, gate).Negate(),
-            FormulaOperator.AtLeast => _graph.AtLeast(operation.Minimum, arguments, gate),
+            FormulaOperator.And => _graph.CreateAtLeast(arguments.Length, arguments, gate),
+            FormulaOperator.Nand => _graph.CreateAtLeast(arguments.Length, arguments, gate).Negate(),
+            FormulaOperator.Or => _graph.CreateAtLeast(1, arguments, gate),
+            FormulaOperator.Nor => _graph.CreateAtLeast(1, arguments, gate).Negate(),
+            FormulaOperator.AtLeast => _graph.CreateAtLeast(operation.Minimum, arguments, gate),
             FormulaOperator.Not => arguments[0].Negate(),
-            FormulaOperator.Xor => _graph.Xor(arguments, gate),
-            FormulaOperator.Iff => _graph.Xor(arguments, gate).Negate(),
-            FormulaOperator.Imply => _graph.AtLeast(1, [arguments[0].Negate(), arguments[1]], gate),
-            _ => _graph.AtLeast(
+            FormulaOperator.Xor => _graph.CreateXor(arguments, gate),
+            FormulaOperator.Iff => _graph.CreateXor(arguments, gate).Negate(),
+            FormulaOperator.Imply => _graph.CreateAtLeast(1, [arguments[0].Negate(), arguments[1]], gate),
+            _ => _graph.CreateAtLeast(
                 2,
                 [
-                    _graph.AtLeast(operation.Minimum, arguments, gate),
-                    _graph.AtLeast(operation.Maximum + 1, arguments, gate).Negate(),
+                    _graph.CreateAtLeast(operation.Minimum, arguments, gate),
+                    _graph.CreateAtLeast(operation.Maximum + 1, arguments, gate).Negate(),
                 ],
                 gate
             ),
         };
 
-    private static void Check(OperationFormula operation, GateDefinition gate)
+    private static void ValidateArguments(OperationFormula operation, GateDefinition gate)
     {
         var count = operation.Arguments.Length;
         var fault = operation.Operator switch
@@ -129,7 +131,7 @@ internal sealed class FaultTreeCompiler
         {
             throw new FaultTreeException(
                 $"gate '{gate.Name}': {fault}",
-                operation.Place == default ? gate.Place : operation.Place
+                operation.Location == default ? gate.Location : operation.Location
             );
         }
     }

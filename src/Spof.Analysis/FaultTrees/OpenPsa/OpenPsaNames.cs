@@ -15,12 +15,12 @@ internal sealed class OpenPsaNames
         // Events get their names first. Gates follow from the top down, so the outermost of several same-named gates keeps it.
         for (var node = 0; node < tree.Events.Length; node++)
         {
-            _names[node] = Take(taken, tree.Events[node].Name);
+            _names[node] = ReserveUniqueName(taken, tree.Events[node].Name);
         }
 
         for (var node = _names.Length - 1; node >= tree.Events.Length; node--)
         {
-            _names[node] = Take(taken, tree.GateOf(node).Name);
+            _names[node] = ReserveUniqueName(taken, tree.GetGate(node).Name);
         }
     }
 
@@ -30,7 +30,7 @@ internal sealed class OpenPsaNames
     /// Converts a name to a valid Open-PSA identifier: a letter or underscore followed by letters, digits, underscores and
     /// hyphens, with no double or trailing hyphen.
     /// </summary>
-    public static string Legal(string name)
+    public static string ToValidName(string name)
     {
         var legal = string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) || c == '_' || c == '-' ? c : '_'));
         legal = legal.Replace("--", "__", StringComparison.Ordinal).TrimEnd('-');
@@ -38,11 +38,12 @@ internal sealed class OpenPsaNames
     }
 
     /// <summary>Replaces characters that are invalid in XML with underscores.</summary>
-    public static string Printable(string text) => string.Concat(text.Select(c => XmlConvert.IsXmlChar(c) ? c : '_'));
+    public static string ReplaceInvalidXmlCharacters(string text) =>
+        string.Concat(text.Select(c => XmlConvert.IsXmlChar(c) ? c : '_'));
 
-    private static string Take(HashSet<string> taken, string name)
+    private static string ReserveUniqueName(HashSet<string> taken, string name)
     {
-        var legal = Legal(name);
+        var legal = ToValidName(name);
         var unique = legal;
         for (var i = 2; !taken.Add(unique); i++)
         {

@@ -9,24 +9,24 @@ namespace Spof.Analysis.FaultTrees.OpenPsa;
 /// </remarks>
 public static class OpenPsaReader
 {
-    private const long LargestInput = 256L << 20;
+    private const long MaxInputCharacters = 256L << 20;
 
     public static FaultTreeModel Read(Stream input) => Read([input]);
 
-    /// <param name="inputs">The files of one model. <see cref="Place.Source"/> is an index into this list.</param>
+    /// <param name="inputs">The files of one model. <see cref="FaultTreeLocation.InputIndex"/> is an index into this list.</param>
     /// <exception cref="FaultTreeException">An input is not XML, or contains an invalid or unsupported element.</exception>
     public static FaultTreeModel Read(IReadOnlyList<Stream> inputs)
     {
-        var definitions = new Definitions();
+        var definitions = new OpenPsaModelBuilder();
         for (var source = 0; source < inputs.Count; source++)
         {
-            definitions.Collect(Load(inputs[source], source));
+            definitions.CollectDefinitions(LoadRootElement(inputs[source], source));
         }
 
-        return definitions.Model();
+        return definitions.BuildModel();
     }
 
-    private static Element Load(Stream input, int source)
+    private static OpenPsaElement LoadRootElement(Stream input, int source)
     {
         var settings = new XmlReaderSettings
         {
@@ -34,26 +34,26 @@ public static class OpenPsaReader
             XmlResolver = null,
             IgnoreComments = true,
             IgnoreProcessingInstructions = true,
-            MaxCharactersInDocument = LargestInput,
+            MaxCharactersInDocument = MaxInputCharacters,
         };
         using var reader = XmlReader.Create(input, settings);
         try
         {
-            return Load(reader, source);
+            return LoadRootElement(reader, source);
         }
         catch (XmlException problem)
         {
             throw new FaultTreeException(
-                $"this is no XML that can be read: {Sentence(problem)}",
-                new Place(source, problem.LineNumber)
+                $"this is no XML that can be read: {GetMessageWithoutPosition(problem)}",
+                new FaultTreeLocation(source, problem.LineNumber)
             );
         }
     }
 
-    private static Element Load(XmlReader reader, int source)
+    private static OpenPsaElement LoadRootElement(XmlReader reader, int source)
     {
-        var open = new Stack<Element>();
-        Element? root = null;
+        var open = new Stack<OpenPsaElement>();
+        OpenPsaElement? root = null;
         while (reader.Read())
         {
             if (reader.NodeType == XmlNodeType.EndElement)
@@ -62,7 +62,10 @@ public static class OpenPsaReader
             }
             else if (reader.NodeType == XmlNodeType.Element)
             {
-                var element = new Element(reader.LocalName, new Place(source, ((IXmlLineInfo)reader).LineNumber));
+                var element = new OpenPsaElement(
+                    reader.LocalName,
+                    new FaultTreeLocation(source, ((IXmlLineInfo)reader).LineNumber)
+                );
                 root ??= element;
                 if (open.TryPeek(out var parent))
                 {
@@ -76,7 +79,7 @@ public static class OpenPsaReader
 
                 while (reader.MoveToNextAttribute())
                 {
-                    element.Set(reader.LocalName, reader.Value);
+                    element.SetAttribute(reader.LocalName, reader.Value);
                 }
             }
         }
@@ -85,7 +88,7 @@ public static class OpenPsaReader
     }
 
     // XmlException appends the position to its message. Remove it, because the location is reported separately.
-    private static string Sentence(XmlException problem)
+    private static string GetMessageWithoutPosition(XmlException problem)
     {
         var end = problem.Message.LastIndexOf(" Line ", StringComparison.Ordinal);
         return (end > 0 ? problem.Message[..end] : problem.Message).TrimEnd('.');

@@ -22,7 +22,7 @@ public static class OpenPsaWriter
         var names = new OpenPsaNames(tree);
         xml.WriteStartElement("opsa-mef");
         xml.WriteStartElement("define-fault-tree");
-        xml.WriteAttributeString("name", OpenPsaNames.Legal(tree.Name));
+        xml.WriteAttributeString("name", OpenPsaNames.ToValidName(tree.Name));
 
         // Write the top event first, because other tools treat the first gate as the top.
         for (var gate = tree.Gates.Length - 1; gate >= 0; gate--)
@@ -34,10 +34,10 @@ public static class OpenPsaWriter
         xml.WriteStartElement("model-data");
         for (var e = 0; e < tree.Events.Length; e++)
         {
-            Start(xml, "define-basic-event", names[e], tree.Events[e].Name);
+            WriteDefinitionStart(xml, "define-basic-event", names[e], tree.Events[e].Name);
             if (tree.Events[e].Probability is { } probability)
             {
-                WriteLeaf(xml, "float", "value", probability.ToString("R", CultureInfo.InvariantCulture));
+                WriteEmptyElement(xml, "float", "value", probability.ToString("R", CultureInfo.InvariantCulture));
             }
 
             xml.WriteEndElement();
@@ -49,11 +49,11 @@ public static class OpenPsaWriter
 
     private static void WriteGate(XmlWriter xml, FaultTree tree, OpenPsaNames names, int node)
     {
-        var gate = tree.GateOf(node);
-        Start(xml, "define-gate", names[node], gate.Name);
+        var gate = tree.GetGate(node);
+        WriteDefinitionStart(xml, "define-gate", names[node], gate.Name);
         if (gate.Children.Length == 0)
         {
-            WriteLeaf(xml, "constant", "value", gate.IsAlways ? "true" : "false");
+            WriteEmptyElement(xml, "constant", "value", gate.IsAlwaysFailed ? "true" : "false");
             xml.WriteEndElement();
             return;
         }
@@ -88,19 +88,19 @@ public static class OpenPsaWriter
     }
 
     private static void WriteReference(XmlWriter xml, FaultTree tree, OpenPsaNames names, int node) =>
-        WriteLeaf(xml, tree.IsEvent(node) ? "basic-event" : "gate", "name", names[node]);
+        WriteEmptyElement(xml, tree.IsEvent(node) ? "basic-event" : "gate", "name", names[node]);
 
-    private static void Start(XmlWriter xml, string element, string name, string original)
+    private static void WriteDefinitionStart(XmlWriter xml, string element, string name, string original)
     {
         xml.WriteStartElement(element);
         xml.WriteAttributeString("name", name);
         if (name != original)
         {
-            xml.WriteElementString("label", OpenPsaNames.Printable(original));
+            xml.WriteElementString("label", OpenPsaNames.ReplaceInvalidXmlCharacters(original));
         }
     }
 
-    private static void WriteLeaf(XmlWriter xml, string element, string attribute, string value)
+    private static void WriteEmptyElement(XmlWriter xml, string element, string attribute, string value)
     {
         xml.WriteStartElement(element);
         xml.WriteAttributeString(attribute, value);

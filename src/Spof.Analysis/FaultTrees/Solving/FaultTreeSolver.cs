@@ -6,15 +6,15 @@ namespace Spof.Analysis.FaultTrees.Solving;
 internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, CancellationToken cancellation)
 {
     // Diagram operations recurse once per level. Deeper trees are solved on a thread with a stack of sufficient size.
-    private const int LevelsOnCallersStack = 1000;
-    private const long StackPerLevel = 1500;
-    private const int LargestStack = 1 << 30;
+    private const int MaxLevelsOnCallerStack = 1000;
+    private const long StackBytesPerLevel = 1500;
+    private const int MaxStackBytes = 1 << 30;
 
     public FaultTreeSolution Solve()
     {
-        var modules = new ModuleGraph(tree);
-        var levels = modules.Modules.Max(m => m.Gates.Sum(g => tree.GateOf(g).Children.Length));
-        if (levels <= LevelsOnCallersStack)
+        var modules = new ModuleDecomposition(tree);
+        var levels = modules.Modules.Max(m => m.Gates.Sum(g => tree.GetGate(g).Children.Length));
+        if (levels <= MaxLevelsOnCallerStack)
         {
             return Solve(modules);
         }
@@ -33,7 +33,7 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
                     failure = ExceptionDispatchInfo.Capture(problem);
                 }
             },
-            (int)Math.Min(LargestStack, (1 << 20) + (levels * StackPerLevel))
+            (int)Math.Min(MaxStackBytes, (1 << 20) + (levels * StackBytesPerLevel))
         );
         thread.Start();
         thread.Join();
@@ -41,10 +41,10 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
         return solution!;
     }
 
-    private FaultTreeSolution Solve(ModuleGraph graph)
+    private FaultTreeSolution Solve(ModuleDecomposition graph)
     {
         var whyNoProbability = FindReasonToSkipProbability();
-        var whyNoSets = options.CutSets ? null : "not asked for";
+        var whyNoSets = options.ShouldFindCutSets ? null : "not asked for";
         var solver = new ModuleSolver(tree, graph, options, cancellation);
         var solved = new List<SolvedModule>();
         try
@@ -52,9 +52,13 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
             foreach (var module in graph.Modules)
             {
                 cancellation.ThrowIfCancellationRequested();
-                var result = solver.Solve(module, wantsFunction: whyNoProbability is null, wantsSets: whyNoSets is null);
-                whyNoProbability ??= result.Function is null ? TooLarge(module, "a binary decision diagram") : null;
-                whyNoSets ??= result.CutSets is null ? TooLarge(module, "a diagram of its minimal cut sets") : null;
+                var result = solver.Solve(module, includeBdd: whyNoProbability is null, includeCutSets: whyNoSets is null);
+                whyNoProbability ??= result.Function is null
+                    ? DescribeOversizedDiagram(module, "a binary decision diagram")
+                    : null;
+                whyNoSets ??= result.CutSets is null
+                    ? DescribeOversizedDiagram(module, "a diagram of its minimal cut sets")
+                    : null;
                 solved.Add(result);
             }
         }
@@ -64,22 +68,22 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
             whyNoSets ??= whyNoProbability;
         }
 
-        var function = whyNoProbability is null ? new TopFunction(tree, solved) : null;
+        var function = whyNoProbability is null ? new TopEventFunction(tree, solved) : null;
         return new FaultTreeSolution
         {
             Tree = tree,
             CutSets = whyNoSets is null
-                ? new MinimalCutSets(CutSetCounts.CountByOrder(solved, options.MaxOrder), new CutSetWalk(tree, solved))
+                ? new MinimalCutSets(CutSetCounter.CountByOrder(solved, options.MaxOrder), new CutSetEnumerator(tree, solved))
                 : null,
-            WhyNoCutSets = whyNoSets,
-            WhyNoProbability = whyNoProbability,
-            Function = function,
+            MissingCutSetsReason = whyNoSets,
+            MissingProbabilityReason = whyNoProbability,
+            ProbabilityFunction = function,
         };
     }
 
     private string? FindReasonToSkipProbability()
     {
-        if (!options.Probability)
+        if (!options.ShouldComputeProbability)
         {
             return "not asked for";
         }
@@ -89,6 +93,8 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
             : null;
     }
 
-    private string TooLarge(Module module, string what) =>
-        FormattableString.Invariant($"{what} of '{tree.GateOf(module.Root).Name}' has more than {options.NodeLimit:N0} nodes");
+    private string DescribeOversizedDiagram(FaultTreeModule module, string diagramDescription) =>
+        FormattableString.Invariant(
+            $"{diagramDescription} of '{tree.GetGate(module.Root).Name}' has more than {options.NodeLimit:N0} nodes"
+        );
 }

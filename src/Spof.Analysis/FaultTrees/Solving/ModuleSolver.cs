@@ -8,66 +8,67 @@ namespace Spof.Analysis.FaultTrees.Solving;
 /// </summary>
 internal sealed class ModuleSolver
 {
-    private const int FirstLimit = 1 << 14;
-    private const int LimitStep = 8;
+    private const int InitialNodeLimit = 1 << 14;
+    private const int NodeLimitGrowthFactor = 8;
     private readonly FaultTreeOptions _options;
     private readonly VariableOrders _orders;
-    private readonly BinaryDiagrams _functions;
-    private readonly GateBuilder _functionBuilder;
+    private readonly BddBuilder _bdds;
+    private readonly ModuleDiagramBuilder _bddBuilder;
 
     // Created on demand, because not every caller requests cut sets.
-    private readonly Lazy<CutSetDiagrams> _sets;
-    private readonly Lazy<GateBuilder> _setBuilder;
+    private readonly Lazy<CutSetZddBuilder> _cutSets;
+    private readonly Lazy<ModuleDiagramBuilder> _cutSetBuilder;
 
     // The smallest and the largest cut set order of each event or module, indexed by node.
-    private readonly int[] _least;
-    private readonly int[] _greatest;
+    private readonly int[] _minOrders;
+    private readonly int[] _maxOrders;
 
-    public ModuleSolver(FaultTree tree, ModuleGraph modules, FaultTreeOptions options, CancellationToken cancellation)
+    public ModuleSolver(FaultTree tree, ModuleDecomposition modules, FaultTreeOptions options, CancellationToken cancellation)
     {
         _options = options;
         _orders = new VariableOrders(tree, modules);
-        _functions = new BinaryDiagrams(cancellation);
-        _functionBuilder = new GateBuilder(tree, _functions);
-        _sets = new Lazy<CutSetDiagrams>(() => new CutSetDiagrams(cancellation));
-        _setBuilder = new Lazy<GateBuilder>(() => new GateBuilder(tree, _sets.Value));
-        _least = new int[tree.Events.Length + tree.Gates.Length];
-        Array.Fill(_least, 1);
-        _greatest = [.. _least];
+        _bdds = new BddBuilder(cancellation);
+        _bddBuilder = new ModuleDiagramBuilder(tree, _bdds);
+        _cutSets = new Lazy<CutSetZddBuilder>(() => new CutSetZddBuilder(cancellation));
+        _cutSetBuilder = new Lazy<ModuleDiagramBuilder>(() => new ModuleDiagramBuilder(tree, _cutSets.Value));
+        _minOrders = new int[tree.Events.Length + tree.Gates.Length];
+        Array.Fill(_minOrders, 1);
+        _maxOrders = [.. _minOrders];
     }
 
-    public SolvedModule Solve(Module module, bool wantsFunction, bool wantsSets)
+    public SolvedModule Solve(FaultTreeModule module, bool includeBdd, bool includeCutSets)
     {
-        int[][] orders = [.. _orders.OrdersToTry(module)];
+        int[][] orders = [.. _orders.GetCandidateOrders(module)];
         var isLimited = _options.MaxOrder is not null;
         var function =
-            wantsFunction || (wantsSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp)
-                ? Function(module, orders)
+            includeBdd || (includeCutSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp)
+                ? BuildBdd(module, orders)
                 : null;
-        var sets = wantsSets ? BuildCutSets(module, orders, function) : null;
-        return new SolvedModule(module.Root, wantsFunction ? function : null, sets);
+        var sets = includeCutSets ? BuildCutSets(module, orders, function) : null;
+        return new SolvedModule(module.Root, includeBdd ? function : null, sets);
     }
 
-    private OrderedDiagram? BuildCutSets(Module module, int[][] orders, OrderedDiagram? bdd) =>
+    private OrderedDiagram? BuildCutSets(FaultTreeModule module, int[][] orders, OrderedDiagram? bdd) =>
         _options.Engine switch
         {
-            FaultTreeEngine.BottomUp => BottomUp(module, orders),
-            FaultTreeEngine.MinimalSolutions => Minimal(module, bdd ?? Function(module, orders)),
-            _ when _options.MaxOrder is not null => BottomUp(module, orders) ?? Minimal(module, bdd ?? Function(module, orders)),
-            _ => Minimal(module, bdd) ?? BottomUp(module, orders),
+            FaultTreeEngine.BottomUp => BuildCutSetsBottomUp(module, orders),
+            FaultTreeEngine.MinimalSolutions => BuildCutSetsFromBdd(module, bdd ?? BuildBdd(module, orders)),
+            _ when _options.MaxOrder is not null => BuildCutSetsBottomUp(module, orders)
+                ?? BuildCutSetsFromBdd(module, bdd ?? BuildBdd(module, orders)),
+            _ => BuildCutSetsFromBdd(module, bdd) ?? BuildCutSetsBottomUp(module, orders),
         };
 
-    private OrderedDiagram? Function(Module module, int[][] orders)
+    private OrderedDiagram? BuildBdd(FaultTreeModule module, int[][] orders)
     {
-        foreach (var limit in Limits())
+        foreach (var limit in GetNodeLimits())
         {
             foreach (var order in orders)
             {
-                _functions.Reset(limit);
-                var root = _functionBuilder.Build(module, order);
-                if (root != NodeStore.Full)
+                _bdds.Reset(limit);
+                var root = _bddBuilder.Build(module, order);
+                if (root != DiagramNodeStore.NodeLimitReached)
                 {
-                    return new OrderedDiagram(order, Diagram.From(_functions.Nodes, root));
+                    return new OrderedDiagram(order, DecisionDiagram.FromStore(_bdds.Nodes, root));
                 }
             }
         }
@@ -75,17 +76,17 @@ internal sealed class ModuleSolver
         return null;
     }
 
-    private OrderedDiagram? BottomUp(Module module, int[][] orders)
+    private OrderedDiagram? BuildCutSetsBottomUp(FaultTreeModule module, int[][] orders)
     {
-        foreach (var limit in Limits())
+        foreach (var limit in GetNodeLimits())
         {
             foreach (var order in orders)
             {
-                ResetSets(limit, order);
-                var root = _setBuilder.Value.Build(module, order);
-                if (root != NodeStore.Full)
+                ResetCutSets(limit, order);
+                var root = _cutSetBuilder.Value.Build(module, order);
+                if (root != DiagramNodeStore.NodeLimitReached)
                 {
-                    return Keep(module, order, root);
+                    return SaveCutSets(module, order, root);
                 }
             }
         }
@@ -93,30 +94,35 @@ internal sealed class ModuleSolver
         return null;
     }
 
-    private OrderedDiagram? Minimal(Module module, OrderedDiagram? function)
+    private OrderedDiagram? BuildCutSetsFromBdd(FaultTreeModule module, OrderedDiagram? function)
     {
         if (function is null)
         {
             return null;
         }
 
-        ResetSets(_options.NodeLimit, function.Order);
-        var root = new MinimalSolutions(_sets.Value, function.Diagram).Build();
-        return root == NodeStore.Full ? null : Keep(module, function.Order, root);
+        ResetCutSets(_options.NodeLimit, function.Order);
+        var root = new MinimalCutSetExtractor(_cutSets.Value, function.Diagram).Build();
+        return root == DiagramNodeStore.NodeLimitReached ? null : SaveCutSets(module, function.Order, root);
     }
 
-    private OrderedDiagram Keep(Module module, int[] order, int root)
+    private OrderedDiagram SaveCutSets(FaultTreeModule module, int[] order, int root)
     {
-        (_least[module.Root], _greatest[module.Root]) = _sets.Value.Sizes(root);
-        return new OrderedDiagram(order, Diagram.From(_sets.Value.Nodes, root));
+        (_minOrders[module.Root], _maxOrders[module.Root]) = _cutSets.Value.GetSetSizeRange(root);
+        return new OrderedDiagram(order, DecisionDiagram.FromStore(_cutSets.Value.Nodes, root));
     }
 
-    private void ResetSets(int limit, int[] order) =>
-        _sets.Value.Reset(limit, [.. order.Select(n => _least[n])], [.. order.Select(n => _greatest[n])], _options.MaxOrder);
+    private void ResetCutSets(int limit, int[] order) =>
+        _cutSets.Value.Reset(
+            limit,
+            [.. order.Select(n => _minOrders[n])],
+            [.. order.Select(n => _maxOrders[n])],
+            _options.MaxOrder
+        );
 
-    private IEnumerable<int> Limits()
+    private IEnumerable<int> GetNodeLimits()
     {
-        for (long limit = FirstLimit; limit < _options.NodeLimit; limit *= LimitStep)
+        for (long limit = InitialNodeLimit; limit < _options.NodeLimit; limit *= NodeLimitGrowthFactor)
         {
             yield return (int)limit;
         }

@@ -5,7 +5,7 @@ namespace Spof.Analysis.FaultTrees.Solving;
 /// <summary>Represents a decision diagram with its variable order.</summary>
 /// <param name="Order">The fault tree node (an event or a module) at each level of the diagram.</param>
 /// <param name="Diagram">The diagram.</param>
-internal sealed record OrderedDiagram(int[] Order, Diagram Diagram);
+internal sealed record OrderedDiagram(int[] Order, DecisionDiagram Diagram);
 
 /// <summary>Represents the decision diagrams of one module of a fault tree.</summary>
 /// <param name="Root">The fault tree node at the root of the module.</param>

@@ -7,73 +7,73 @@ namespace Spof.Analysis.FaultTrees.Solving;
 internal sealed class VariableOrders
 {
     private readonly FaultTree _tree;
-    private readonly ModuleGraph _modules;
-    private readonly double[] _leaves;
-    private readonly int[] _users;
+    private readonly ModuleDecomposition _modules;
+    private readonly double[] _leafCounts;
+    private readonly int[] _parentCounts;
 
-    public VariableOrders(FaultTree tree, ModuleGraph modules)
+    public VariableOrders(FaultTree tree, ModuleDecomposition modules)
     {
         _tree = tree;
         _modules = modules;
-        _leaves = new double[tree.Events.Length + tree.Gates.Length];
-        _users = new int[_leaves.Length];
-        for (var node = 0; node < _leaves.Length; node++)
+        _leafCounts = new double[tree.Events.Length + tree.Gates.Length];
+        _parentCounts = new int[_leafCounts.Length];
+        for (var node = 0; node < _leafCounts.Length; node++)
         {
-            _leaves[node] = tree.IsEvent(node) ? 1 : tree.GateOf(node).Children.Sum(CountLeaves);
-            foreach (var child in tree.IsEvent(node) ? [] : tree.GateOf(node).Children)
+            _leafCounts[node] = tree.IsEvent(node) ? 1 : tree.GetGate(node).Children.Sum(CountLeaves);
+            foreach (var child in tree.IsEvent(node) ? [] : tree.GetGate(node).Children)
             {
-                _users[child]++;
+                _parentCounts[child]++;
             }
         }
 
-        double CountLeaves(int child) => modules.IsModule[child] ? 1 : _leaves[child];
+        double CountLeaves(int child) => modules.IsModule[child] ? 1 : _leafCounts[child];
     }
 
     /// <summary>Returns the distinct candidate orders, the most promising first.</summary>
-    public IEnumerable<int[]> OrdersToTry(Module module)
+    public IEnumerable<int[]> GetCandidateOrders(FaultTreeModule module)
     {
         if (module.Gates.Length == 1)
         {
             return
             [
-                [.. _tree.GateOf(module.Root).Children.Distinct()],
+                [.. _tree.GetGate(module.Root).Children.Distinct()],
             ];
         }
 
         // The heuristics: smallest subtree first, declaration order, most shared first, largest subtree first.
         Comparison<int>?[] rules =
         [
-            (a, b) => _leaves[a].CompareTo(_leaves[b]),
+            (a, b) => _leafCounts[a].CompareTo(_leafCounts[b]),
             null,
-            (a, b) => _users[b].CompareTo(_users[a]),
-            (a, b) => _leaves[b].CompareTo(_leaves[a]),
+            (a, b) => _parentCounts[b].CompareTo(_parentCounts[a]),
+            (a, b) => _leafCounts[b].CompareTo(_leafCounts[a]),
         ];
-        return rules.Select(r => Walk(module.Root, r)).DistinctBy(o => string.Join(',', o));
+        return rules.Select(r => OrderDepthFirst(module.Root, r)).DistinctBy(o => string.Join(',', o));
     }
 
-    private int[] Walk(int root, Comparison<int>? rule)
+    private int[] OrderDepthFirst(int root, Comparison<int>? childComparison)
     {
         var order = new List<int>();
         var seen = new HashSet<int>();
-        var open = new Stack<int>([root]);
-        while (open.TryPop(out var node))
+        var pending = new Stack<int>([root]);
+        while (pending.TryPop(out var node))
         {
             if (!seen.Add(node))
             {
                 continue;
             }
 
-            if (node != root && !_modules.IsInner(node))
+            if (node != root && !_modules.IsInnerGate(node))
             {
                 order.Add(node);
                 continue;
             }
 
-            var children = _tree.GateOf(node).Children;
-            IEnumerable<int> sorted = rule is null ? children : children.Order(Comparer<int>.Create(rule));
+            var children = _tree.GetGate(node).Children;
+            IEnumerable<int> sorted = childComparison is null ? children : children.Order(Comparer<int>.Create(childComparison));
             foreach (var child in sorted.Reverse())
             {
-                open.Push(child);
+                pending.Push(child);
             }
         }
 

@@ -10,12 +10,12 @@ namespace Spof.Manifests.Clouds.Arm;
 /// Implements the ARM template functions that do not depend on the deployment. Hashes such as <c>uniqueString</c> yield an
 /// unknown value that is the same for the same arguments.
 /// </summary>
-internal sealed partial class ArmFunctions(Evaluation evaluation)
+internal sealed partial class ArmFunctions(EvaluationContext evaluation)
 {
-    private const int MaxRange = 10_000;
+    private const int MaxRangeLength = 10_000;
 
     /// <summary>The functions that do not inspect the items of their list and object arguments.</summary>
-    private static readonly HashSet<string> Shallow =
+    private static readonly HashSet<string> ShallowFunctionNames =
     [
         "array",
         "concat",
@@ -45,72 +45,72 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
         (name, arguments) switch
         {
             ("any", [var value]) => value,
-            ("base64", [{ Unknown: null } text]) when Symbols.HasMark(text.Text) => text,
+            ("base64", [{ Unknown: null } text]) when SymbolicValueTable.ContainsPlaceholder(text.Text) => text,
             ("json", [var text]) => evaluation.Decode(text),
-            ("empty", [var value]) when evaluation.IsFilled(value) => false,
+            ("empty", [var value]) when evaluation.IsKnownToBeNonEmpty(value) => false,
             ("split", [var id, { Data: "/" }]) when id.Text?.StartsWith("/subscriptions/", StringComparison.Ordinal) == true =>
-                OfTexts(name, arguments)!,
+                InvokeStringFunction(name, arguments)!,
             ("fail", _) => throw new EvaluationException("the template calls 'fail'"),
-            _ => evaluation.Apply(
-                name == Call.Interpolate ? "format" : name,
+            _ => evaluation.ApplyFunction(
+                name == CallExpression.InterpolationOperator ? "format" : name,
                 arguments,
-                a => OfCollections(name, a) ?? OfTexts(name, a),
-                Shallow.Contains(name) || (name, arguments) is ("contains", [{ Map: not null }, _])
+                a => InvokeCollectionFunction(name, a) ?? InvokeStringFunction(name, a),
+                ShallowFunctionNames.Contains(name) || (name, arguments) is ("contains", [{ Map: not null }, _])
             ),
         };
 
-    public static Value Run(Value lambda, params Value[] arguments) =>
-        (lambda.Data as Func<Value[], Value> ?? throw Operands.Wanted("a function"))(arguments);
+    public static Value InvokeLambda(Value lambda, params Value[] arguments) =>
+        (lambda.Data as Func<Value[], Value> ?? throw ValueOperations.CreateTypeError("a function"))(arguments);
 
-    private static string Print(Value value) =>
+    private static string FormatValue(Value value) =>
         value.Data switch
         {
             bool flag => flag.ToString(),
             null => "",
-            _ => value.Text ?? Templates.GoText.ToJson(value, escapesMarkup: false),
+            _ => value.Text ?? Templates.GoFormatter.ToJson(value, escapeHtml: false),
         };
 
-    private static int LengthOf(Value value) =>
+    private static int GetLength(Value value) =>
         value switch
         {
             { IsNull: true } => 0,
             { Text: { } text } => text.Length,
             { IsList: true } => value.Items.Count,
-            _ => value.Object.Count,
+            _ => value.AsMap.Count,
         };
 
-    private static Value Union(Value one, Value other) =>
+    private static Value MergeDeep(Value one, Value other) =>
         one.Map is not null && other.Map is not null
-            ? Operands.Merge([one, other], Union).DependingOn(one.Unknown ?? other.Unknown)
+            ? ValueOperations.MergeObjects([one, other], MergeDeep).WithUnknownReason(one.Unknown ?? other.Unknown)
             : other;
 
-    private static IEnumerable<KeyValuePair<string, Value>> Sorted(Value map) =>
-        map.Object.OrderBy(e => e.Key, StringComparer.OrdinalIgnoreCase);
+    private static IEnumerable<KeyValuePair<string, Value>> GetSortedEntries(Value map) =>
+        map.AsMap.OrderBy(e => e.Key, StringComparer.OrdinalIgnoreCase);
 
     private static Value Filter(List<Value> items, Value lambda)
     {
-        var verdicts = items.Select((item, i) => Run(lambda, item, i)).ToList();
+        var results = items.Select((item, i) => InvokeLambda(lambda, item, i)).ToList();
         return Value
-            .ListOf(items.Where((_, i) => verdicts[i].Truth != false))
-            .DependingOn(verdicts.Find(v => v.Unknown is not null)?.Unknown);
+            .CreateList(items.Where((_, i) => results[i].AsBoolean != false))
+            .WithUnknownReason(results.Find(v => v.Unknown is not null)?.Unknown);
     }
 
     private static bool Contains(Value container, Value item)
     {
         if (container.Text is { } text)
         {
-            return text.Contains(item.String, StringComparison.Ordinal);
+            return text.Contains(item.AsString, StringComparison.Ordinal);
         }
 
         return container.IsList
-            ? container.Items.Exists(item.IsSameAs)
-            : container.Object.Keys.Contains(item.String, StringComparer.OrdinalIgnoreCase);
+            ? container.Items.Exists(item.HasSameData)
+            : container.AsMap.Keys.Contains(item.AsString, StringComparer.OrdinalIgnoreCase);
     }
 
     private static Value CreateRange(Value[] args) =>
-        args[1].Number <= MaxRange
-            ? Value.ListOf(Enumerable.Range(args[0].Whole, args[1].Whole).Select(i => (Value)i))
-            : throw Operands.Wanted($"a range of at most {MaxRange} numbers");
+        args[1].AsNumber <= MaxRangeLength
+            ? Value.CreateList(Enumerable.Range(args[0].AsInt32, args[1].AsInt32).Select(i => (Value)i))
+            : throw ValueOperations.CreateTypeError($"a range of at most {MaxRangeLength} numbers");
 
     private static string CombineUri(string baseUri, string relativeUri)
     {
@@ -119,100 +119,131 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
         return folder + "/" + relativeUri.TrimStart('/');
     }
 
-    private Value Walked(Value value) => evaluation.Budget.Walk(value);
+    private Value ChargeBudget(Value value) => evaluation.Budget.SpendOnTraversal(value);
 
-    private Value? OfCollections(string name, Value[] a) =>
+    private Value? InvokeCollectionFunction(string name, Value[] args) =>
         name switch
         {
-            "array" => a[0].IsList ? a[0] : Value.ListOf(a),
-            "concat" when Array.Exists(a, v => v.IsList) => Value.ListOf(a.SelectMany(list => Walked(list).List)),
-            "contains" => Contains(a[0], a[1]),
-            "distinct" => Value.ListOf(a[0].List.DistinctBy(Operands.Identity)),
-            "empty" => LengthOf(a[0]) == 0,
-            "filter" => Filter(a[0].List, a[1]),
-            "first" when a[0].IsList => a[0].Items.FirstOrDefault(Value.Null),
+            "array" => args[0].IsList ? args[0] : Value.CreateList(args),
+            "concat" when Array.Exists(args, v => v.IsList) => Value.CreateList(
+                args.SelectMany(list => ChargeBudget(list).AsList)
+            ),
+            "contains" => Contains(args[0], args[1]),
+            "distinct" => Value.CreateList(args[0].AsList.DistinctBy(ValueOperations.GetEqualityKey)),
+            "empty" => GetLength(args[0]) == 0,
+            "filter" => Filter(args[0].AsList, args[1]),
+            "first" when args[0].IsList => args[0].Items.FirstOrDefault(Value.Null),
             "flatten" => Value
-                .ListOf(a[0].List.SelectMany(list => Walked(list).List))
-                .DependingOn(a[0].List.Find(list => list.Unknown is not null)?.Unknown),
-            "groupby" => Value.MapOf(a[0].List.GroupBy(item => Run(a[1], item).String, (key, all) => (key, Value.ListOf(all)))),
-            "indexof" when a[0].IsList => a[0].Items.FindIndex(a[1].IsSameAs),
-            "intersection" when a[0].IsList => a.Aggregate(
-                (one, other) => Value.ListOf(one.List.IntersectBy(other.List.Select(Operands.Identity), Operands.Identity))
+                .CreateList(args[0].AsList.SelectMany(list => ChargeBudget(list).AsList))
+                .WithUnknownReason(args[0].AsList.Find(list => list.Unknown is not null)?.Unknown),
+            "groupby" => Value.CreateMap(
+                args[0].AsList.GroupBy(item => InvokeLambda(args[1], item).AsString, (key, all) => (key, Value.CreateList(all)))
             ),
-            "intersection" => Value.MapOf(
-                a[0].Object.Where(e => Array.TrueForAll(a, other => other[e.Key].IsSameAs(e.Value))).Select(e => (e.Key, e.Value))
+            "indexof" when args[0].IsList => args[0].Items.FindIndex(args[1].HasSameData),
+            "intersection" when args[0].IsList => args.Aggregate(
+                (one, other) =>
+                    Value.CreateList(
+                        one.AsList.IntersectBy(
+                            other.AsList.Select(ValueOperations.GetEqualityKey),
+                            ValueOperations.GetEqualityKey
+                        )
+                    )
             ),
-            "items" => Value.ListOf(Sorted(a[0]).Select(e => Value.MapOf(("key", e.Key), ("value", e.Value)))),
-            "last" when a[0].IsList => a[0].Items.LastOrDefault(Value.Null),
-            "lastindexof" when a[0].IsList => a[0].Items.FindLastIndex(a[1].IsSameAs),
-            "length" => LengthOf(a[0]),
-            "map" => Value.ListOf(a[0].List.Select((item, i) => Run(a[1], item, i))),
-            "mapvalues" => Value.MapOf(a[0].Object.Select(e => (e.Key, Run(a[1], e.Value)))),
-            "max" => Operands.Flatten(Value.ListOf(a)).Items.MaxBy(n => n.Number),
-            "min" => Operands.Flatten(Value.ListOf(a)).Items.MinBy(n => n.Number),
-            "objectkeys" => Value.ListOf(Sorted(a[0]).Select(e => e.Key)),
-            "range" => CreateRange(a),
-            "reduce" => a[0].List.Index().Aggregate(a[1], (sum, next) => Run(a[2], sum, next.Item, next.Index)),
-            "shallowmerge" => Operands.Merge(a[0].List).DependingOn(a[0].List.Find(map => map.Unknown is not null)?.Unknown),
-            "skip" when a[0].IsList => Value.ListOf(a[0].Items.Skip(a[1].Whole)),
-            "sort" => Value.ListOf(a[0].List.OrderBy(item => a[0].List.Count(other => Run(a[1], other, item).Truth == true))),
-            "take" when a[0].IsList => Value.ListOf(a[0].Items.Take(a[1].Whole)),
-            "toobject" => Value.MapOf(a[0].List.Select(item => (Run(a[1], item).String, a.Length > 2 ? Run(a[2], item) : item))),
-            "union" when Array.Exists(a, v => v.IsList) => Value.ListOf(
-                a.Where(v => !v.IsNull).SelectMany(list => Walked(list).List).DistinctBy(Operands.Identity)
+            "intersection" => Value.CreateMap(
+                args[0]
+                    .AsMap.Where(e => Array.TrueForAll(args, other => other[e.Key].HasSameData(e.Value)))
+                    .Select(e => (e.Key, e.Value))
             ),
-            "union" => Operands.Merge(a.Select(Walked), Union),
+            "items" => Value.CreateList(
+                GetSortedEntries(args[0]).Select(e => Value.CreateMap(("key", e.Key), ("value", e.Value)))
+            ),
+            "last" when args[0].IsList => args[0].Items.LastOrDefault(Value.Null),
+            "lastindexof" when args[0].IsList => args[0].Items.FindLastIndex(args[1].HasSameData),
+            "length" => GetLength(args[0]),
+            "map" => Value.CreateList(args[0].AsList.Select((item, i) => InvokeLambda(args[1], item, i))),
+            "mapvalues" => Value.CreateMap(args[0].AsMap.Select(e => (e.Key, InvokeLambda(args[1], e.Value)))),
+            "max" => ValueOperations.Flatten(Value.CreateList(args)).Items.MaxBy(n => n.AsNumber),
+            "min" => ValueOperations.Flatten(Value.CreateList(args)).Items.MinBy(n => n.AsNumber),
+            "objectkeys" => Value.CreateList(GetSortedEntries(args[0]).Select(e => e.Key)),
+            "range" => CreateRange(args),
+            "reduce" => args[0]
+                .AsList.Index()
+                .Aggregate(args[1], (sum, next) => InvokeLambda(args[2], sum, next.Item, next.Index)),
+            "shallowmerge" => ValueOperations
+                .MergeObjects(args[0].AsList)
+                .WithUnknownReason(args[0].AsList.Find(map => map.Unknown is not null)?.Unknown),
+            "skip" when args[0].IsList => Value.CreateList(args[0].Items.Skip(args[1].AsInt32)),
+            "sort" => Value.CreateList(
+                args[0]
+                    .AsList.OrderBy(item => args[0].AsList.Count(other => InvokeLambda(args[1], other, item).AsBoolean == true))
+            ),
+            "take" when args[0].IsList => Value.CreateList(args[0].Items.Take(args[1].AsInt32)),
+            "toobject" => Value.CreateMap(
+                args[0]
+                    .AsList.Select(item =>
+                        (InvokeLambda(args[1], item).AsString, args.Length > 2 ? InvokeLambda(args[2], item) : item)
+                    )
+            ),
+            "union" when Array.Exists(args, v => v.IsList) => Value.CreateList(
+                args.Where(v => !v.IsNull)
+                    .SelectMany(list => ChargeBudget(list).AsList)
+                    .DistinctBy(ValueOperations.GetEqualityKey)
+            ),
+            "union" => ValueOperations.MergeObjects(args.Select(ChargeBudget), MergeDeep),
             _ => null,
         };
 
-    private Value? OfTexts(string name, Value[] a) =>
+    private Value? InvokeStringFunction(string name, Value[] args) =>
         name switch
         {
-            Call.Interpolate or "concat" => evaluation.Join("", [.. a.Select(part => (Value)Print(Walked(part)))]),
-            "base64" or "uricomponent" when Symbols.HasMark(a[0].Text) => a[0],
-            "base64" => Convert.ToBase64String(Encoding.UTF8.GetBytes(a[0].String)),
-            "base64tostring" => Encoding.UTF8.GetString(Convert.FromBase64String(a[0].String)),
-            "bool" => a[0].Data is long number ? number != 0 : a[0].Truth == true,
-            "cidrhost" => Networks.Host(a[0].String, a[1].Whole + 1),
-            "cidrsubnet" => Networks.Subnet(
-                a[0].String,
-                a[1].Whole - System.Net.IPNetwork.Parse(a[0].String).PrefixLength,
-                a[2].Whole
+            CallExpression.InterpolationOperator or "concat" => evaluation.Join(
+                "",
+                [.. args.Select(part => (Value)FormatValue(ChargeBudget(part)))]
             ),
-            "endswith" => a[0].String.EndsWith(a[1].String, StringComparison.OrdinalIgnoreCase),
-            "first" => string.Concat(a[0].String.EnumerateRunes().Take(1)),
-            "format" => Format(a),
-            "indexof" => a[0].String.IndexOf(a[1].String, StringComparison.OrdinalIgnoreCase),
-            "int" or "float" => Operands.FromNumber(a[0].Number),
-            "join" => evaluation.Join(a[1].String, a[0].List),
-            "last" => string.Concat(a[0].String.EnumerateRunes().TakeLast(1)),
-            "lastindexof" => a[0].String.LastIndexOf(a[1].String, StringComparison.OrdinalIgnoreCase),
-            "padleft" => a[0].String.PadLeft(checked((short)a[1].Whole), a.Length > 2 ? a[2].String[0] : ' '),
-            "replace" => evaluation.Replace(a[0].String, a[1].String, a[2].String),
-            "skip" => string.Concat(a[0].String.EnumerateRunes().Skip(a[1].Whole)),
-            "split" => Value.ListOf(
-                a[0]
-                    .String.Split([.. Operands.Flatten(a[1]).Items.Select(s => s.String)], StringSplitOptions.None)
-                    .Select(part => evaluation.Symbols.ByMarks(part))
+            "base64" or "uricomponent" when SymbolicValueTable.ContainsPlaceholder(args[0].Text) => args[0],
+            "base64" => Convert.ToBase64String(Encoding.UTF8.GetBytes(args[0].AsString)),
+            "base64tostring" => Encoding.UTF8.GetString(Convert.FromBase64String(args[0].AsString)),
+            "bool" => args[0].Data is long number ? number != 0 : args[0].AsBoolean == true,
+            "cidrhost" => CidrCalculator.GetHostAddress(args[0].AsString, args[1].AsInt32 + 1),
+            "cidrsubnet" => CidrCalculator.GetSubnet(
+                args[0].AsString,
+                args[1].AsInt32 - System.Net.IPNetwork.Parse(args[0].AsString).PrefixLength,
+                args[2].AsInt32
             ),
-            "startswith" => a[0].String.StartsWith(a[1].String, StringComparison.OrdinalIgnoreCase),
-            "string" => Print(a[0]),
+            "endswith" => args[0].AsString.EndsWith(args[1].AsString, StringComparison.OrdinalIgnoreCase),
+            "first" => string.Concat(args[0].AsString.EnumerateRunes().Take(1)),
+            "format" => Format(args),
+            "indexof" => args[0].AsString.IndexOf(args[1].AsString, StringComparison.OrdinalIgnoreCase),
+            "int" or "float" => ValueOperations.FromNumber(args[0].AsNumber),
+            "join" => evaluation.Join(args[1].AsString, args[0].AsList),
+            "last" => string.Concat(args[0].AsString.EnumerateRunes().TakeLast(1)),
+            "lastindexof" => args[0].AsString.LastIndexOf(args[1].AsString, StringComparison.OrdinalIgnoreCase),
+            "padleft" => args[0].AsString.PadLeft(checked((short)args[1].AsInt32), args.Length > 2 ? args[2].AsString[0] : ' '),
+            "replace" => evaluation.Replace(args[0].AsString, args[1].AsString, args[2].AsString),
+            "skip" => string.Concat(args[0].AsString.EnumerateRunes().Skip(args[1].AsInt32)),
+            "split" => Value.CreateList(
+                args[0]
+                    .AsString.Split([.. ValueOperations.Flatten(args[1]).Items.Select(s => s.AsString)], StringSplitOptions.None)
+                    .Select(part => evaluation.Symbols.InferUnknownFromPlaceholders(part))
+            ),
+            "startswith" => args[0].AsString.StartsWith(args[1].AsString, StringComparison.OrdinalIgnoreCase),
+            "string" => FormatValue(args[0]),
             "substring" => string.Concat(
-                a[0].String.EnumerateRunes().Skip(a[1].Whole).Take(a.Length > 2 ? a[2].Whole : int.MaxValue)
+                args[0].AsString.EnumerateRunes().Skip(args[1].AsInt32).Take(args.Length > 2 ? args[2].AsInt32 : int.MaxValue)
             ),
-            "take" => string.Concat(a[0].String.EnumerateRunes().Take(a[1].Whole)),
-            "tolower" => a[0].String.ToLowerInvariant(),
-            "toupper" => a[0].String.ToUpperInvariant(),
-            "trim" => a[0].String.Trim(),
-            "uri" => CombineUri(a[0].String, a[1].String),
-            "uricomponent" => Uri.EscapeDataString(a[0].String),
-            "uricomponenttostring" => Uri.UnescapeDataString(a[0].String),
+            "take" => string.Concat(args[0].AsString.EnumerateRunes().Take(args[1].AsInt32)),
+            "tolower" => args[0].AsString.ToLowerInvariant(),
+            "toupper" => args[0].AsString.ToUpperInvariant(),
+            "trim" => args[0].AsString.Trim(),
+            "uri" => CombineUri(args[0].AsString, args[1].AsString),
+            "uricomponent" => Uri.EscapeDataString(args[0].AsString),
+            "uricomponenttostring" => Uri.UnescapeDataString(args[0].AsString),
             _ => (Value?)null,
         };
 
     private Value Format(Value[] args)
     {
-        return Placeholder().Replace(args[0].String, ExpandPlaceholder);
+        return GetPlaceholderRegex().Replace(args[0].AsString, ExpandPlaceholder);
 
         string ExpandPlaceholder(Match match)
         {
@@ -222,13 +253,13 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
                 return match.Value[1..];
             }
 
-            var value = Walked(args[1 + int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture)]);
+            var value = ChargeBudget(args[1 + int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture)]);
             return value.Data is long number
                 ? number.ToString(match.Groups[2].Value, CultureInfo.InvariantCulture)
-                : Print(value);
+                : FormatValue(value);
         }
     }
 
     [GeneratedRegex(@"\{\{|\}\}|\{(\d+)(?::(\w{1,4}))?\}")]
-    private static partial Regex Placeholder();
+    private static partial Regex GetPlaceholderRegex();
 }

@@ -10,43 +10,47 @@ namespace Spof.Manifests.Clouds.Arm;
 /// <summary>
 /// Finds and caches the Bicep and ARM JSON templates, and matches the deployed ones with their parameter files.
 /// </summary>
-internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, ManifestReading reading)
+internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, ManifestScanContext reading)
 {
-    private readonly Dictionary<string, ArmTemplate> _parsed = [];
+    private readonly Dictionary<string, ArmTemplate> _parsedTemplates = [];
 
     /// <summary>The template paths, excluding JSON that was compiled from a Bicep file in the same folder.</summary>
-    private readonly List<string> _templates =
+    private readonly List<string> _templatePaths =
     [
-        .. files.Where(f => !IsParameters(f) && !IsCompiled(f, reading.Files)).Select(f => f.Path),
+        .. files.Where(f => !IsParameterFile(f) && !IsCompiledFromBicep(f, reading.Files)).Select(f => f.Path),
     ];
 
     public static bool IsBicep(string path) =>
         path.EndsWith(".bicep", StringComparison.Ordinal) || path.EndsWith(".bicepparam", StringComparison.Ordinal);
 
     /// <summary>Returns whether a file is an ARM JSON template or parameter file. The latter may omit <c>$schema</c>.</summary>
-    public static bool IsJson(ManifestFile file) =>
-        Schema().IsMatch(file.Text)
-        || (file.Name.Contains("param", StringComparison.OrdinalIgnoreCase) && BareParameters().IsMatch(file.Text));
+    public static bool IsArmJson(ManifestFile file) =>
+        GetSchemaRegex().IsMatch(file.Text)
+        || (file.Name.Contains("param", StringComparison.OrdinalIgnoreCase) && GetSchemalessParametersRegex().IsMatch(file.Text));
 
     /// <summary>Returns the parsed template at a path, or null if the file is not in the scanned tree.</summary>
-    public ArmTemplate? Open(string? path, Evaluation evaluation) => evaluation.Open(path) is null ? null : Parse(path!);
+    public ArmTemplate? OpenTemplate(string? path, EvaluationContext evaluation) =>
+        evaluation.OpenFile(path) is null ? null : GetOrParseTemplate(path!);
 
-    public string? Locate(string url, string from) => CloudRoot.Locate(url, from, _templates);
+    public string? FindTemplatePath(string url, string from) => CloudRootModule.FindTemplatePath(url, from, _templatePaths);
 
     /// <summary>
     /// Returns the templates that no other template references. Subfolders of a main template are treated as a module library,
     /// whose unreferenced templates are not deployed.
     /// </summary>
-    public IEnumerable<CloudRoot> Roots()
+    public IEnumerable<CloudRootModule> FindRoots()
     {
         var topLevel = FindTopLevelTemplates();
-        var parameterFiles = files.Where(IsParameters).Select(f => f.Path).ToLookup(path => TemplateOf(path, topLevel));
-        var mainFolders = topLevel.Where(IsMain).Select(RootedPath.Folder).ToHashSet();
+        var parameterFiles = files
+            .Where(IsParameterFile)
+            .Select(f => f.Path)
+            .ToLookup(path => FindTemplateForParameterFile(path, topLevel));
+        var mainFolders = topLevel.Where(IsMainTemplate).Select(RepositoryPath.GetFolder).ToHashSet();
         var hasDeployment = topLevel.Exists(path => !IsInModulesFolder(path));
-        foreach (var path in topLevel.Union(_templates.Where(t => parameterFiles[t].Any(IsBicep))))
+        foreach (var path in topLevel.Union(_templatePaths.Where(t => parameterFiles[t].Any(IsBicep))))
         {
-            var isEntryPoint = IsMain(path) && !path.Split('/').Contains("modules");
-            var isBelowMain = !isEntryPoint && RootedPath.FoldersAround(path).SkipLast(1).Any(mainFolders.Contains);
+            var isEntryPoint = IsMainTemplate(path) && !path.Split('/').Contains("modules");
+            var isBelowMain = !isEntryPoint && RepositoryPath.GetAncestorFolders(path).SkipLast(1).Any(mainFolders.Contains);
             var isLibraryModule = isBelowMain || (hasDeployment && IsInModulesFolder(path));
             if (isLibraryModule && !parameterFiles.Contains(path))
             {
@@ -68,24 +72,28 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     private List<string> FindTopLevelTemplates()
     {
         var modulePaths = (
-            from path in _templates
-            from source in Parse(path).Resources.Select(r => r.Source).OfType<string>()
-            let module = RootedPath.Resolve(RootedPath.Folder(path), source)
-            where module is not null && module != path && SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(module)
+            from path in _templatePaths
+            from source in GetOrParseTemplate(path).Resources.Select(r => r.ModuleSource).OfType<string>()
+            let module = RepositoryPath.Resolve(RepositoryPath.GetFolder(path), source)
+            where
+                module is not null && module != path && NonProductFolders.GetPurpose(path) <= NonProductFolders.GetPurpose(module)
             select module
         ).ToHashSet();
-        var unreferenced = _templates.FindAll(path => !modulePaths.Contains(path));
-        return unreferenced.Count > 0 ? unreferenced : _templates;
+        var unreferenced = _templatePaths.FindAll(path => !modulePaths.Contains(path));
+        return unreferenced.Count > 0 ? unreferenced : _templatePaths;
     }
 
-    private CloudRoot CreateRoot(string path, IEnumerable<string> parameterFiles)
+    private CloudRootModule CreateRoot(string path, IEnumerable<string> parameterFiles)
     {
         var format = IsBicep(path) ? "Bicep" : "ARM";
-        var name = IsMain(path) ? RootedPath.Folder(path) : Path.ChangeExtension(path, null);
+        var name = IsMainTemplate(path) ? RepositoryPath.GetFolder(path) : Path.ChangeExtension(path, null);
         return new(TargetKind.Arm, format, path, name, Evaluate)
         {
-            Parameters = [.. parameterFiles.Select(file => ParameterSet.OfFile(file, path))],
-            Stated = reading.Stated.Parameters.Intersect(parameterFiles).ToList() is [_, ..] explicitFiles ? explicitFiles : null,
+            DiscoveredParameterSets = [.. parameterFiles.Select(file => ParameterSet.FromFile(file, path))],
+            ExplicitParameterFiles = reading.ConfiguredDeployments.Parameters.Intersect(parameterFiles).ToList()
+                is [_, ..] explicitFiles
+                ? explicitFiles
+                : null,
         };
     }
 
@@ -95,52 +103,58 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     /// </summary>
     private static bool IsInModulesFolder(string path) => path.Split('/').SkipLast(1).TakeLast(2).Contains("modules");
 
-    private static bool IsMain(string path) => Path.GetFileNameWithoutExtension(path) is "main" or "azuredeploy";
+    private static bool IsMainTemplate(string path) => Path.GetFileNameWithoutExtension(path) is "main" or "azuredeploy";
 
-    private static bool IsParameters(ManifestFile file) =>
+    private static bool IsParameterFile(ManifestFile file) =>
         IsBicep(file.Name)
             ? file.Name.EndsWith('m')
-            : Schema().Match(file.Text) is var schema && (!schema.Success || schema.Groups[1].Success);
+            : GetSchemaRegex().Match(file.Text) is var schema && (!schema.Success || schema.Groups[1].Success);
 
-    private static bool IsCompiled(ManifestFile file, FileSet tree) =>
+    private static bool IsCompiledFromBicep(ManifestFile file, ScannedFiles tree) =>
         !IsBicep(file.Name)
         && file.Text.Contains("\"_generator\"", StringComparison.Ordinal)
         && (
-            tree.Contains(Path.ChangeExtension(file.Path, ".bicep")) || tree.Contains(RootedPath.Join(file.Folder, "main.bicep"))
+            tree.Contains(Path.ChangeExtension(file.Path, ".bicep"))
+            || tree.Contains(RepositoryPath.Join(file.Folder, "main.bicep"))
         );
 
     [GeneratedRegex("""\$schema"\s*:\s*"[^"]*[dD]eployment(?:Template|(Parameters))\.json""")]
-    private static partial Regex Schema();
+    private static partial Regex GetSchemaRegex();
 
     [GeneratedRegex("""parameters"\s*:\s*\{\s*"\w+"\s*:\s*\{\s*"(value|reference)""")]
-    private static partial Regex BareParameters();
+    private static partial Regex GetSchemalessParametersRegex();
 
     /// <summary>
     /// Returns the template that a Bicep parameter file names. For JSON, takes the nearest templates that declare the most of the
     /// file's parameters, and prefers one whose name is part of the file's name, then a main template.
     /// </summary>
-    private string? TemplateOf(string path, List<string> templates)
+    private string? FindTemplateForParameterFile(string path, List<string> templates)
     {
         var text = reading.Files.Open(path)!.Text;
         var candidates = templates
-            .GroupBy(t => Parse(t).Parameters.Count(p => text.Contains($"\"{p.Name}\"", StringComparison.OrdinalIgnoreCase)))
+            .GroupBy(t =>
+                GetOrParseTemplate(t).Parameters.Count(p => text.Contains($"\"{p.Name}\"", StringComparison.OrdinalIgnoreCase))
+            )
             .MaxBy(group => group.Key)
             ?? Enumerable.Empty<string>();
         if (IsBicep(path))
         {
-            return RootedPath.Resolve(RootedPath.Folder(path), Parse(path).Head.Using ?? "");
+            return RepositoryPath.Resolve(
+                RepositoryPath.GetFolder(path),
+                GetOrParseTemplate(path).ParameterFileLinks.Using ?? ""
+            );
         }
 
-        return CloudRoot.Nearest(candidates, t => t, path).MaxBy(t => (GetNameMatchLength(t), IsMain(t)));
+        return CloudRootModule.FindNearest(candidates, t => t, path).MaxBy(t => (GetNameMatchLength(t), IsMainTemplate(t)));
 
         int GetNameMatchLength(string template)
         {
             var name = Path.GetFileNameWithoutExtension(template);
-            return RootedPath.FileName(path).Contains(name, StringComparison.Ordinal) ? name.Length : 0;
+            return RepositoryPath.GetFileName(path).Contains(name, StringComparison.Ordinal) ? name.Length : 0;
         }
     }
 
-    private ArmTemplate Parse(string path) => _parsed.GetOrAdd(path, _ =>
+    private ArmTemplate GetOrParseTemplate(string path) => _parsedTemplates.GetOrAdd(path, _ =>
         {
             reading.Cancellation.ThrowIfCancellationRequested();
             var file = reading.Files.Open(path)!;
@@ -148,7 +162,7 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             {
                 return IsBicep(path)
                     ? new BicepParser(file.Text, file.Start).ReadFile()
-                    : ArmJson.ReadTemplate(CloudDeployment.DocumentOf(file));
+                    : ArmJsonParser.ReadTemplate(CloudDeployment.ParseDocument(file));
             }
             catch (EvaluationException broken)
             {
@@ -163,29 +177,46 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
 
     private void Evaluate(CloudDeployment deployment)
     {
-        var assigned = Value.MapOf(
-            deployment.Assigned.Select(a =>
-                (a.Name, deployment.Evaluation.Attempt(() => deployment.Evaluation.Decode(a.Text))?.Or(a.Text) ?? a.Text)
+        var assigned = Value.CreateMap(
+            deployment.AssignedParameters.Select(a =>
+                (
+                    a.Name,
+                    deployment.Evaluation.EvaluateOrNull(() => deployment.Evaluation.Decode(a.Text))?.DefaultIfNull(a.Text)
+                        ?? a.Text
+                )
             )
         );
-        var inputs = Operands.Merge([.. deployment.Parameters.Paths.Select(path => ValuesIn(path, deployment)), assigned]);
-        var group = deployment.Evaluation.Symbols.Unknown("group", "the resource group is chosen at deployment time");
-        deployment.Declare = new ArmModule(deployment, this, new(Parse(deployment.Root.Path), inputs, group)).DeclareResources;
+        var inputs = ValueOperations.MergeObjects([
+            .. deployment.Parameters.Paths.Select(path => ReadParameterValues(path, deployment)),
+            assigned,
+        ]);
+        var group = deployment.Evaluation.Symbols.GetOrCreateUnknown("group", "the resource group is chosen at deployment time");
+        deployment.DeclareResources = new ArmModuleEvaluator(
+            deployment,
+            this,
+            new(GetOrParseTemplate(deployment.Root.Path), inputs, group)
+        ).DeclareResources;
     }
 
-    private Value ValuesIn(string path, CloudDeployment deployment) =>
-        deployment.Evaluation.Nested(() =>
+    private Value ReadParameterValues(string path, CloudDeployment deployment) =>
+        deployment.Evaluation.EvaluateWithDepthLimit(() =>
         {
             var evaluation = deployment.Evaluation;
             if (!IsBicep(path))
             {
-                return ArmModule.Unwrap(deployment.ParametersIn(path)["parameters"], evaluation.Symbols);
+                return ArmModuleEvaluator.UnwrapJsonParameters(
+                    deployment.ReadParameterFile(path)["parameters"],
+                    evaluation.Symbols
+                );
             }
 
-            var file = Open(path, evaluation) ?? throw new EvaluationException($"'{path}' is not in the scanned files");
-            var below = file.Head.Extends is { } other
-                ? ValuesIn(RootedPath.Resolve(RootedPath.Folder(path), other) ?? other, deployment)
+            var file = OpenTemplate(path, evaluation) ?? throw new EvaluationException($"'{path}' is not in the scanned files");
+            var inherited = file.ParameterFileLinks.Extends is { } basePath
+                ? ReadParameterValues(RepositoryPath.Resolve(RepositoryPath.GetFolder(path), basePath) ?? basePath, deployment)
                 : Value.Null;
-            return Operands.Merge([below, new(new ArmModule(deployment, this, new(file, Value.Null, Value.Null)).Parameters)]);
+            return ValueOperations.MergeObjects([
+                inherited,
+                new(new ArmModuleEvaluator(deployment, this, new(file, Value.Null, Value.Null)).Parameters),
+            ]);
         });
 }

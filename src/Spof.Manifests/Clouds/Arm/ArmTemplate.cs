@@ -10,41 +10,41 @@ internal sealed record ArmTemplate(string? Path)
     public const string DeploymentType = "Microsoft.Resources/deployments";
 
     /// <summary>Gets or sets the paths in the <c>using</c> and <c>extends</c> statements of a parameter file.</summary>
-    public (string? Using, string? Extends) Head { get; set; }
+    public (string? Using, string? Extends) ParameterFileLinks { get; set; }
 
-    public List<ArmParameter> Parameters { get; } = [];
+    public List<ArmParameterDeclaration> Parameters { get; } = [];
 
     /// <summary>Gets the variables, and the user-defined functions as lambdas.</summary>
-    public Dictionary<string, Property> Variables { get; } = [];
+    public Dictionary<string, ObjectPropertySyntax> Variables { get; } = [];
 
     /// <summary>Gets the imports from other files. The name is null for a wildcard import.</summary>
     public List<(string Alias, string? Name, string File)> Imports { get; } = [];
 
     /// <summary>Gets all resources, including nested ones.</summary>
-    public List<ArmResource> Resources { get; } = [];
+    public List<ArmResourceDeclaration> Resources { get; } = [];
 
-    public Dictionary<string, Property> Outputs { get; } = [];
+    public Dictionary<string, ObjectPropertySyntax> Outputs { get; } = [];
 
     public List<EvaluationException> Errors { get; init; } = [];
 }
 
-internal sealed record ArmParameter(string Name, Expression? Default, bool IsSecure, SourcePosition? At);
+internal sealed record ArmParameterDeclaration(string Name, Expression? Default, bool IsSecure, SourcePosition? At);
 
 /// <summary>Represents the declaration of a resource or module.</summary>
 /// <param name="symbol">The symbolic name. For a nested resource, it is prefixed with the parent's name and <c>::</c>.</param>
 /// <param name="type">The resource type. A nested resource may specify only the last segment.</param>
 /// <param name="parent">The resource that this one is nested in, if any.</param>
 /// <param name="at">The position of the declaration.</param>
-internal sealed class ArmResource(string symbol, string type, ArmResource? parent, SourcePosition? at)
+internal sealed class ArmResourceDeclaration(string symbol, string type, ArmResourceDeclaration? parent, SourcePosition? at)
 {
-    public string Symbol => symbol;
+    public string SymbolicName => symbol;
 
     /// <summary>Gets a value indicating whether the type and name are relative to those of the parent.</summary>
     public bool IsRelative => parent is not null && !type.Contains('.');
 
     public string Type => IsRelative ? $"{parent!.Type}/{type}" : type;
 
-    public ArmResource? Parent => parent;
+    public ArmResourceDeclaration? Parent => parent;
 
     public SourcePosition? At => at;
 
@@ -52,15 +52,15 @@ internal sealed class ArmResource(string symbol, string type, ArmResource? paren
 
     public bool IsExisting { get; init; }
 
-    public Loop? Loop { get; set; }
+    public LoopClause? Loop { get; set; }
 
     public Expression? Condition { get; set; }
 
     public ObjectExpression Body { get; set; } = new([]);
 
     /// <summary>Gets the file path or registry reference of a Bicep module.</summary>
-    public string? Source { get; init; }
+    public string? ModuleSource { get; init; }
 
     /// <summary>Gets the inline template of a nested deployment.</summary>
-    public ArmTemplate? Template { get; init; }
+    public ArmTemplate? NestedTemplate { get; init; }
 }

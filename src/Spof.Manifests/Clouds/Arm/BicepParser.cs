@@ -9,7 +9,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
 {
     private readonly ArmTemplate _template = new(start?.Path);
 
-    protected override bool StartsItem => StartsLine;
+    protected override bool IsAtListItemStart => IsAtLineStart;
 
     public ArmTemplate ReadFile()
     {
@@ -20,54 +20,58 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         _template.Resources.RemoveAll(resource => !IsComplete(resource));
         return _template with { Errors = Errors };
 
-        bool IsComplete(ArmResource? resource) =>
+        bool IsComplete(ArmResourceDeclaration? resource) =>
             resource is null || (complete.Contains(resource) && IsComplete(resource.Parent));
     }
 
     protected override Expression ReadOperand()
     {
-        if (IsInWord(Current))
+        if (IsIdentifierChar(CurrentChar))
         {
             return ReadIdentifierExpression();
         }
 
-        if (Take("("))
+        if (TryConsume("("))
         {
             return ReadParenthesizedOrLambda();
         }
 
-        if (Current is '\'' or '$')
+        if (CurrentChar is '\'' or '$')
         {
             return ReadString();
         }
 
-        if (Current == '{')
+        if (CurrentChar == '{')
         {
             return ReadObject(null);
         }
 
-        return Take("[") ? ReadArrayOrLoop() : throw Expected("an expression");
+        return TryConsume("[") ? ReadArrayOrLoop() : throw CreateExpectedError("an expression");
     }
 
     /// <summary>Reads a chain of member and index accesses. After one safe access (<c>.?</c>), the rest is also safe.</summary>
-    protected override Expression ReadAccesses(Expression target)
+    protected override Expression ReadPostfixOperations(Expression target)
     {
         var isSafe = false;
         while (true)
         {
-            if (!Sees("..") && Take("."))
+            if (!IsNextToken("..") && TryConsume("."))
             {
-                isSafe |= Take("?");
-                var name = ReadWord();
-                target = TakeHere("(") ? ReadMethodCall(target, name) : new MemberAccess(target, new Literal(name), isSafe);
+                isSafe |= TryConsume("?");
+                var name = ReadIdentifier();
+                target = TryConsumeAdjacent("(")
+                    ? ReadMethodCall(target, name)
+                    : new MemberAccessExpression(target, new LiteralExpression(name), isSafe);
             }
-            else if (!StartsLine && Take("["))
+            else if (!IsAtLineStart && TryConsume("["))
             {
-                isSafe |= Take("?");
-                var index = Take("^") ? new Call("-", new Call("length", target), ReadExpression()) : ReadExpression();
-                target = new MemberAccess(target, Before(index, "]"), isSafe);
+                isSafe |= TryConsume("?");
+                var index = TryConsume("^")
+                    ? new CallExpression("-", new CallExpression("length", target), ReadExpression())
+                    : ReadExpression();
+                target = new MemberAccessExpression(target, ExpectAfter(index, "]"), isSafe);
             }
-            else if (StartsLine || Sees("!=") || Sees("!~") || !Take("!"))
+            else if (IsAtLineStart || IsNextToken("!=") || IsNextToken("!~") || !TryConsume("!"))
             {
                 return target;
             }
@@ -77,77 +81,84 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     /// <summary>Reads a variable, a function call, or a lambda with one parameter.</summary>
     private Expression ReadIdentifierExpression()
     {
-        var name = ReadWord();
-        while (TakeHere("::"))
+        var name = ReadIdentifier();
+        while (TryConsumeAdjacent("::"))
         {
-            name += "::" + ReadWord();
+            name += "::" + ReadIdentifier();
         }
 
-        if (Take("=>"))
+        if (TryConsume("=>"))
         {
-            return new Lambda([name], ReadExpression());
+            return new LambdaExpression([name], ReadExpression());
         }
 
-        return !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", ReadExpression)]) : new Variable(name);
+        return !IsAtLineStart && TryConsume("(")
+            ? new CallExpression(name, [.. ReadItems(")", ReadExpression)])
+            : new VariableExpression(name);
     }
 
     private Expression ReadParenthesizedOrLambda()
     {
         var items = ReadItems(")", ReadExpression);
-        if (Take("=>"))
+        if (TryConsume("=>"))
         {
-            return new Lambda([.. items.OfType<Variable>().Select(v => v.Name)], ReadExpression());
+            return new LambdaExpression([.. items.OfType<VariableExpression>().Select(v => v.Name)], ReadExpression());
         }
 
-        return items is [var only] ? only : throw Expected("'=>'");
+        return items is [var only] ? only : throw CreateExpectedError("'=>'");
     }
 
     private Expression ReadArrayOrLoop()
     {
-        if (Take("for"))
+        if (TryConsume("for"))
         {
-            return Before(new For(ReadLoop(), ReadExpression()), "]");
+            return ExpectAfter(new ForExpression(ReadLoop(), ReadExpression()), "]");
         }
 
-        return new ListExpression(ReadItems("]", () => Take("...") ? new Spread(ReadExpression()) : ReadExpression()));
+        return new ListExpression(
+            ReadItems("]", () => TryConsume("...") ? new SpreadExpression(ReadExpression()) : ReadExpression())
+        );
     }
 
     /// <summary>Reads the arguments of a method, which is represented as a function whose name starts with a dot.</summary>
-    private Call ReadMethodCall(Expression target, string name) =>
-        target is Variable { Name: "sys" or "az" }
-            ? new Call(name, [.. ReadItems(")", ReadExpression)])
-            : new Call("." + name, [target, .. ReadItems(")", ReadExpression)]);
+    private CallExpression ReadMethodCall(Expression target, string name) =>
+        target is VariableExpression { Name: "sys" or "az" }
+            ? new CallExpression(name, [.. ReadItems(")", ReadExpression)])
+            : new CallExpression("." + name, [target, .. ReadItems(")", ReadExpression)]);
 
     private void ReadDeclaration()
     {
-        var (isSecure, at, keyword) = (ReadDecorators().Contains("secure"), Here(), ReadWord());
+        var (isSecure, at, keyword) = (ReadDecorators().Contains("secure"), GetCurrentPosition(), ReadIdentifier());
         switch (keyword)
         {
             case "param":
-                var (name, isNullable) = (ReadWord(), SkipType());
-                var implicitDefault = isNullable ? new Literal(Value.Null) : null;
-                _template.Parameters.Add(new(name, Take("=") ? ReadExpression() : implicitDefault, isSecure, at));
+                var (name, isNullable) = (ReadIdentifier(), SkipType());
+                var implicitDefault = isNullable ? new LiteralExpression(Value.Null) : null;
+                _template.Parameters.Add(new(name, TryConsume("=") ? ReadExpression() : implicitDefault, isSecure, at));
                 break;
             case "var" or "output":
                 var declarations = keyword == "var" ? _template.Variables : _template.Outputs;
-                var declaredName = Before(ReadTypedName(), "=");
+                var declaredName = ExpectAfter(ReadTypedName(), "=");
                 declarations[declaredName] = new(null, ReadExpression(), at);
                 break;
             case "func":
-                var (function, parameters) = (Before(ReadWord(), "("), ReadItems(")", ReadTypedName));
-                Before(SkipType(), "=>");
-                _template.Variables[function] = new(null, new Lambda(parameters, ReadExpression()), at);
+                var (function, parameters) = (ExpectAfter(ReadIdentifier(), "("), ReadItems(")", ReadTypedName));
+                ExpectAfter(SkipType(), "=>");
+                _template.Variables[function] = new(null, new LambdaExpression(parameters, ReadExpression()), at);
                 break;
             case "resource" or "module":
                 ReadResource(keyword == "module", null, at);
                 break;
             case "import" when Peek() is '{' or '*':
-                var names = Before(Take("{") ? ReadItems("}", ReadImport) : [ReadImport()], "from");
+                var names = ExpectAfter(TryConsume("{") ? ReadItems("}", ReadImport) : [ReadImport()], "from");
                 var file = ReadName();
                 _template.Imports.AddRange(names.Select(n => (n.Alias, n.Name, file)));
                 break;
             case "using" or "extends":
-                _template.Head = keyword == "using" ? (ReadName(), _template.Head.Extends) : (_template.Head.Using, ReadName());
+                _template.ParameterFileLinks =
+                    keyword == "using"
+                        ? (ReadName(), _template.ParameterFileLinks.Extends)
+                        : (_template.ParameterFileLinks.Using, ReadName());
                 SkipType();
                 break;
             case "type"
@@ -162,7 +173,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 do
                 {
                     SkipType();
-                } while (Take("="));
+                } while (TryConsume("="));
                 break;
             default:
                 throw new EvaluationException("a declaration is expected here", at);
@@ -171,28 +182,30 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
 
     private (string? Name, string Alias) ReadImport()
     {
-        var name = Take("*") ? null : ReadName();
-        var alias = Take("as") ? ReadWord() : name;
+        var name = TryConsume("*") ? null : ReadName();
+        var alias = TryConsume("as") ? ReadIdentifier() : name;
         return (name, alias ?? "");
     }
 
     private List<string?> ReadDecorators()
     {
         var names = new List<string?>();
-        while (Take("@"))
+        while (TryConsume("@"))
         {
-            names.Add((ReadExpression() as Call)?.Name);
+            names.Add((ReadExpression() as CallExpression)?.Name);
         }
 
         return names;
     }
 
     private string ReadName() =>
-        Peek() != '\'' ? ReadWord() : (ReadString() as Literal)?.Value.Text ?? throw Expected("a constant string");
+        Peek() != '\''
+            ? ReadIdentifier()
+            : (ReadString() as LiteralExpression)?.Value.Text ?? throw CreateExpectedError("a constant string");
 
     private string ReadTypedName()
     {
-        var name = ReadWord();
+        var name = ReadIdentifier();
         SkipType();
         return name;
     }
@@ -200,11 +213,11 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     /// <summary>Skips a type expression and returns whether the type is nullable.</summary>
     private bool SkipType()
     {
-        var (last, open) = (' ', 0);
-        while (Peek() != '\0' && (open > 0 || Current == '|' || !(StartsLine || Current is '=' or ',' or ')')))
+        var (last, depth) = (' ', 0);
+        while (Peek() != '\0' && (depth > 0 || CurrentChar == '|' || !(IsAtLineStart || CurrentChar is '=' or ',' or ')')))
         {
-            last = Current;
-            open += last switch
+            last = CurrentChar;
+            depth += last switch
             {
                 '{' or '[' or '(' => 1,
                 '}' or ']' or ')' => -1,
@@ -220,83 +233,83 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
             }
         }
 
-        return open == 0 ? last == '?' : throw Expected("a closing bracket");
+        return depth == 0 ? last == '?' : throw CreateExpectedError("a closing bracket");
     }
 
-    private Loop ReadLoop()
+    private LoopClause ReadLoop()
     {
-        var names = Before(Take("(") ? ReadItems(")", ReadWord) : [ReadWord()], "in");
-        return new(names.ElementAtOrDefault(1), names.FirstOrDefault(""), Before(ReadExpression(), ":"));
+        var names = ExpectAfter(TryConsume("(") ? ReadItems(")", ReadIdentifier) : [ReadIdentifier()], "in");
+        return new(names.ElementAtOrDefault(1), names.FirstOrDefault(""), ExpectAfter(ReadExpression(), ":"));
     }
 
     /// <summary>
     /// Reads a resource or module. A nested resource inherits its parent's condition; one with a <c>parent</c> property does not.
     /// </summary>
-    private ArmResource ReadResource(bool isModule, ArmResource? parent, SourcePosition? at)
+    private ArmResourceDeclaration ReadResource(bool isModule, ArmResourceDeclaration? parent, SourcePosition? at)
     {
-        var (symbol, typeOrSource) = (ReadWord(), ReadName());
-        var qualifiedSymbol = parent is null ? symbol : $"{parent.Symbol}::{symbol}";
+        var (symbol, typeOrSource) = (ReadIdentifier(), ReadName());
+        var qualifiedSymbol = parent is null ? symbol : $"{parent.SymbolicName}::{symbol}";
         var type = isModule ? ArmTemplate.DeploymentType : typeOrSource.Split('@')[0];
-        var isExisting = Before(Take("existing"), "=");
-        var loop = Take("[") && Take("for") ? ReadLoop() : null;
-        var condition = Take("if") ? ReadExpression() : new Literal(true);
-        var resource = new ArmResource(qualifiedSymbol, type, parent, at)
+        var isExisting = ExpectAfter(TryConsume("existing"), "=");
+        var loop = TryConsume("[") && TryConsume("for") ? ReadLoop() : null;
+        var condition = TryConsume("if") ? ReadExpression() : new LiteralExpression(true);
+        var resource = new ArmResourceDeclaration(qualifiedSymbol, type, parent, at)
         {
-            Source = isModule ? typeOrSource : null,
+            ModuleSource = isModule ? typeOrSource : null,
             IsExisting = isExisting,
             Loop = loop,
-            Condition = new Call("&&", parent?.Condition ?? new Literal(true), condition),
+            Condition = new CallExpression("&&", parent?.Condition ?? new LiteralExpression(true), condition),
         };
         resource.Body = ReadObject(resource);
-        _template.Resources.Add(resource.Loop is null ? resource : Before(resource, "]"));
+        _template.Resources.Add(resource.Loop is null ? resource : ExpectAfter(resource, "]"));
         return resource;
     }
 
-    private ObjectExpression ReadObject(ArmResource? owner)
+    private ObjectExpression ReadObject(ArmResourceDeclaration? owner)
     {
         Expect("{");
-        return new([.. ReadItems("}", () => ReadProperty(owner)).OfType<Property>()]);
+        return new([.. ReadItems("}", () => ReadProperty(owner)).OfType<ObjectPropertySyntax>()]);
     }
 
     /// <summary>Reads an object property, or reads a nested resource and returns null.</summary>
-    private Property? ReadProperty(ArmResource? owner)
+    private ObjectPropertySyntax? ReadProperty(ArmResourceDeclaration? owner)
     {
         ReadDecorators();
-        var at = Here();
-        var key = Take("...") ? null : ReadPropertyKey();
-        if (owner is null || key is not Literal { Value.Data: "resource" } || Sees(":"))
+        var at = GetCurrentPosition();
+        var key = TryConsume("...") ? null : ReadPropertyKey();
+        if (owner is null || key is not LiteralExpression { Value.Data: "resource" } || IsNextToken(":"))
         {
-            return new(key is null ? null : Before(key, ":"), ReadExpression(), at);
+            return new(key is null ? null : ExpectAfter(key, ":"), ReadExpression(), at);
         }
 
-        Nested(() => ReadResource(isModule: false, owner, at));
+        ReadWithDepthLimit(() => ReadResource(isModule: false, owner, at));
         return null;
     }
 
-    private Expression ReadPropertyKey() => Current == '\'' ? ReadString() : new Literal(ReadWord());
+    private Expression ReadPropertyKey() => CurrentChar == '\'' ? ReadString() : new LiteralExpression(ReadIdentifier());
 
     /// <summary>
     /// Reads a string. A multi-line string has no escapes, and its interpolations start with as many dollar signs as precede it.
     /// </summary>
     private Expression ReadString()
     {
-        var (at, dollars, isBlock) = (Here(), ReadWhile(c => c == '$'), TakeHere("'''"));
+        var (at, dollars, isBlock) = (GetCurrentPosition(), ReadWhile(c => c == '$'), TryConsumeAdjacent("'''"));
         var blockOpening = dollars == "" ? "\0" : dollars + "{";
         var (opening, closing) = isBlock ? (blockOpening, "'''") : ("${", "'");
         var (parts, literal) = (new List<Expression>(), new StringBuilder());
-        TakeHere(isBlock ? "\n" : "'");
-        while ((isBlock && Rest.StartsWith("''''")) || !TakeHere(closing))
+        TryConsumeAdjacent(isBlock ? "\n" : "'");
+        while ((isBlock && RemainingText.StartsWith("''''")) || !TryConsumeAdjacent(closing))
         {
-            if (TakeHere(opening))
+            if (TryConsumeAdjacent(opening))
             {
-                parts.AddRange(new Literal(new(literal.ToString(), at)), Before(ReadExpression(), "}"));
+                parts.AddRange(new LiteralExpression(new(literal.ToString(), at)), ExpectAfter(ReadExpression(), "}"));
                 literal.Clear();
             }
-            else if (Current == '\0' || (Current == '\n' && !isBlock))
+            else if (CurrentChar == '\0' || (CurrentChar == '\n' && !isBlock))
             {
-                throw Expected("the end of the string");
+                throw CreateExpectedError("the end of the string");
             }
-            else if (!isBlock && TakeHere("\\"))
+            else if (!isBlock && TryConsumeAdjacent("\\"))
             {
                 literal.Append(ReadEscape());
             }
@@ -306,24 +319,24 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
             }
         }
 
-        parts.Add(new Literal(new(literal.ToString(), at)));
-        return parts is [var only] ? only : new Call(Call.Interpolate, [.. parts]);
+        parts.Add(new LiteralExpression(new(literal.ToString(), at)));
+        return parts is [var only] ? only : new CallExpression(CallExpression.InterpolationOperator, [.. parts]);
     }
 
     private string ReadEscape()
     {
-        if (TakeHere("u{"))
+        if (TryConsumeAdjacent("u{"))
         {
-            return Before(CodePoint(ReadWhile(char.IsAsciiHexDigit)), "}");
+            return ExpectAfter(ParseHexCodePoint(ReadWhile(char.IsAsciiHexDigit)), "}");
         }
 
-        var escaped = Current switch
+        var escaped = CurrentChar switch
         {
             'n' => "\n",
             'r' => "\r",
             't' => "\t",
-            '\\' or '\'' or '$' => $"{Current}",
-            _ => throw Expected("an escape sequence"),
+            '\\' or '\'' or '$' => $"{CurrentChar}",
+            _ => throw CreateExpectedError("an escape sequence"),
         };
         Index++;
         return escaped;

@@ -7,78 +7,83 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Clouds.CloudFormation;
 
 /// <summary>Finds CloudFormation, SAM and CDK-generated templates and their parameter files.</summary>
-internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> files, ManifestReading reading)
+internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> files, ManifestScanContext reading)
 {
-    private readonly List<string> _templates = [.. files.Select(f => f.Path)];
+    private readonly List<string> _templatePaths = [.. files.Select(f => f.Path)];
 
     /// <summary>Returns whether a file is a template. Serverless Framework files, whose resources are nested, are not.</summary>
     public static bool IsTemplate(ManifestFile file) =>
         (
             file.Text.Contains("AWSTemplateFormatVersion", StringComparison.Ordinal)
-            || (file.Text.Contains("AWS::", StringComparison.Ordinal) && ResourceType().IsMatch(file.Text))
-        ) && (TextLines.HasKey(file.Text, "Resources") || file.Text.Contains("\"Resources\"", StringComparison.Ordinal));
+            || (file.Text.Contains("AWS::", StringComparison.Ordinal) && GetResourceTypeRegex().IsMatch(file.Text))
+        ) && (TextLines.HasTopLevelKey(file.Text, "Resources") || file.Text.Contains("\"Resources\"", StringComparison.Ordinal));
 
     /// <summary>
     /// Returns a root for every template. Nested templates are recognized later, when their parent is evaluated.
     /// </summary>
-    public IEnumerable<CloudRoot> Roots()
+    public IEnumerable<CloudRootModule> FindRoots()
     {
         var parameterFilesByTemplate = reading
-            .Files.Paths.Where(path => files.Count > 0 && (FileNames.IsJson(path) || FileNames.IsYaml(path)))
-            .Except(_templates)
+            .Files.Paths.Where(path =>
+                files.Count > 0 && (ManifestFileExtensions.IsJson(path) || ManifestFileExtensions.IsYaml(path))
+            )
+            .Except(_templatePaths)
             .Select(reading.Files.Open)
             .OfType<ManifestFile>()
             .Where(IsParameterFile)
-            .SelectMany(TemplatesOf, (f, template) => (f.Path, template))
+            .SelectMany(FindMatchingTemplates, (f, template) => (f.Path, template))
             .ToLookup(p => p.template, p => p.Path);
         return files.Select(file => CreateRoot(file, parameterFilesByTemplate[file.Path]));
     }
 
-    private CloudRoot CreateRoot(ManifestFile template, IEnumerable<string> parameterFiles)
+    private CloudRootModule CreateRoot(ManifestFile template, IEnumerable<string> parameterFiles)
     {
         var name = Path.ChangeExtension(template.Path, null).Replace(".template", "", StringComparison.Ordinal);
         return new(TargetKind.CloudFormation, "CloudFormation", template.Path, name, Evaluate)
         {
-            Parameters =
+            DiscoveredParameterSets =
             [
-                .. parameterFiles.Select(path => ParameterSet.OfFile(path, template.Path)),
-                .. SamOverrides(reading.Files.Open(RootedPath.Join(template.Folder, "samconfig.toml"))),
-                .. ReadSamYamlOverrides(reading.Files.Open(RootedPath.Join(template.Folder, "samconfig.yaml"))),
+                .. parameterFiles.Select(path => ParameterSet.FromFile(path, template.Path)),
+                .. ReadSamTomlOverrides(reading.Files.Open(RepositoryPath.Join(template.Folder, "samconfig.toml"))),
+                .. ReadSamYamlOverrides(reading.Files.Open(RepositoryPath.Join(template.Folder, "samconfig.yaml"))),
             ],
-            Stated = reading.Stated.Parameters.Intersect(parameterFiles).ToList() is [_, ..] explicitFiles ? explicitFiles : null,
+            ExplicitParameterFiles = reading.ConfiguredDeployments.Parameters.Intersect(parameterFiles).ToList()
+                is [_, ..] explicitFiles
+                ? explicitFiles
+                : null,
         };
     }
 
     private static bool IsParameterFile(ManifestFile file) =>
-        FileNames.IsJson(file.Name)
-            ? ParameterFile().IsMatch(file.Text)
+        ManifestFileExtensions.IsJson(file.Name)
+            ? GetParameterFileRegex().IsMatch(file.Text)
             : file.Text.Contains("template-file-path", StringComparison.Ordinal);
 
     [GeneratedRegex("""Type["']?\s*:\s*["']?AWS::""")]
-    private static partial Regex ResourceType();
+    private static partial Regex GetResourceTypeRegex();
 
     [GeneratedRegex(
         """^\[(?<variant>[\w-]+)\.(?:deploy|global)\.parameters\](?:\n|[^\[\n].*\n)*?parameter_overrides\s*=\s*(?<text>\[[^\]]*\]|["']{3}(?s:.*?)["']{3}|.*)""",
         RegexOptions.Multiline
     )]
-    private static partial Regex Overrides();
+    private static partial Regex GetSamOverridesRegex();
 
     [GeneratedRegex("""(?:ParameterKey=(?<key>\w+),ParameterValue|\b(?<key>\w+))=(?:\\?"(?<value>[^"\\]*)|(?<value>[^\s"']*))""")]
-    private static partial Regex Assignment();
+    private static partial Regex GetAssignmentRegex();
 
     [GeneratedRegex("""\A\s*\[\s*"\w+=|"Parameter(Key|s)"\s*:""")]
-    private static partial Regex ParameterFile();
+    private static partial Regex GetParameterFileRegex();
 
     /// <summary>Reads a parameter file in the format of the AWS CLI, CodePipeline or Git sync.</summary>
-    private static Value ValuesIn(YamlNode? document)
+    private static Value ReadParameterValues(YamlNode? document)
     {
-        var root = document is null ? Value.Null : YamlConversion.Plain.ToValue(document);
-        if (root["Parameters"].Or(root) is not { IsList: true } list)
+        var root = document is null ? Value.Null : YamlValueConverter.Default.ToValue(document);
+        if (root["Parameters"].DefaultIfNull(root) is not { IsList: true } list)
         {
-            return root["Parameters"].Or(root["parameters"]);
+            return root["Parameters"].DefaultIfNull(root["parameters"]);
         }
 
-        return Value.MapOf(
+        return Value.CreateMap(
             list.Items.Select(item =>
                 item.Text?.Split('=', 2) is [var name, var text]
                     ? (name, item with { Data = text })
@@ -90,14 +95,14 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
     /// <summary>
     /// Returns the nearest templates that mention a parameter of a file, preferring those whose name is part of the file's name.
     /// </summary>
-    private IEnumerable<string> TemplatesOf(ManifestFile parameterFile)
+    private IEnumerable<string> FindMatchingTemplates(ManifestFile parameterFile)
     {
         var document = YamlReader.Read(parameterFile.Path, parameterFile.Text.Replace('\t', ' ')).Documents.FirstOrDefault();
-        var names = ValuesIn(document).Entries.Keys;
+        var names = ReadParameterValues(document).Entries.Keys;
         var candidates = files
             .Where(f =>
                 names.Count == 0
-                    ? parameterFile.Yaml.Break is not null
+                    ? parameterFile.Yaml.FirstFatalError is not null
                     : names.Any(name => f.Text.Contains(name, StringComparison.Ordinal))
             )
             .ToList();
@@ -105,7 +110,7 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
             parameterFile.Name.Contains(f.Name.Split('.')[0], StringComparison.OrdinalIgnoreCase)
         );
         var preferred = nameMatches.Count > 0 ? nameMatches : candidates;
-        return CloudRoot.Nearest(preferred.Select(f => f.Path), path => path, parameterFile.Path);
+        return CloudRootModule.FindNearest(preferred.Select(f => f.Path), path => path, parameterFile.Path);
     }
 
     private static IEnumerable<ParameterSet> ReadSamYamlOverrides(ManifestFile? file) =>
@@ -113,39 +118,39 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
         from command in environment.Value.Entries
         let overrides = command.Value.Find("parameters", "parameter_overrides")
         where command.Key is "deploy" or "global" && overrides is not null
-        select SamSet(
+        select CreateSamParameterSet(
             environment.Key,
             overrides.Text ?? string.Join(' ', overrides.Items.Select(item => item.Text)),
             overrides.At
         );
 
-    private static IEnumerable<ParameterSet> SamOverrides(ManifestFile? file) =>
-        from match in file is null ? [] : Overrides().Matches(file.Text).ToArray()
+    private static IEnumerable<ParameterSet> ReadSamTomlOverrides(ManifestFile? file) =>
+        from match in file is null ? [] : GetSamOverridesRegex().Matches(file.Text).ToArray()
         let at = new SourcePosition(file!.Path, 1 + file.Text.AsSpan(0, match.Groups["text"].Index).Count('\n'))
-        select SamSet(match.Groups["variant"].Value, match.Groups["text"].Value, at);
+        select CreateSamParameterSet(match.Groups["variant"].Value, match.Groups["text"].Value, at);
 
-    private static ParameterSet SamSet(string environment, string overrides, SourcePosition at) =>
+    private static ParameterSet CreateSamParameterSet(string environment, string overrides, SourcePosition at) =>
         new(environment == "default" ? null : environment)
         {
             Assignments =
             [
-                .. Assignment().Matches(overrides).Select(m => new Value($"{m.Groups["key"]}={m.Groups["value"]}", at)),
+                .. GetAssignmentRegex().Matches(overrides).Select(m => new Value($"{m.Groups["key"]}={m.Groups["value"]}", at)),
             ],
         };
 
     private void Evaluate(CloudDeployment deployment)
     {
-        var inputs = Operands.Merge([
-            .. deployment.Parameters.Paths.Select(path => ValuesIn(deployment.Document(path))),
-            Value.MapOf(deployment.Assigned),
+        var inputs = ValueOperations.MergeObjects([
+            .. deployment.Parameters.Paths.Select(path => ReadParameterValues(deployment.ReadDocument(path))),
+            Value.CreateMap(deployment.AssignedParameters),
         ]);
         var stack = new CloudFormationStack(
             deployment,
-            _templates,
+            _templatePaths,
             [deployment.Root.Path],
-            RootedPath.FileName(deployment.Root.Name),
+            RepositoryPath.GetFileName(deployment.Root.Name),
             inputs
         );
-        deployment.Declare = () => stack.DeclareResources();
+        deployment.DeclareResources = () => stack.DeclareResources();
     }
 }

@@ -7,18 +7,18 @@ namespace Spof.Manifests.Clouds.CloudFormation;
 /// <summary>Evaluates one CloudFormation stack, including SAM globals and the language extensions transform.</summary>
 internal sealed partial class CloudFormationStack
 {
-    private const int MostZones = 6;
+    private const int MaxAvailabilityZones = 6;
 
     private readonly CloudDeployment _deployment;
-    private readonly Evaluation _evaluation;
-    private readonly IReadOnlyCollection<string> _templates;
+    private readonly EvaluationContext _evaluation;
+    private readonly IReadOnlyCollection<string> _templatePaths;
     private readonly YamlNode _template;
     private readonly string _name;
     private readonly LazyObject _parameters;
     private readonly LazyObject _conditions;
     private readonly LazyObject _outputs;
-    private readonly LazyObject _nested;
-    private readonly Dictionary<string, Entry> _resources = [];
+    private readonly LazyObject _nestedStacks;
+    private readonly Dictionary<string, TemplateEntry> _resources = [];
 
     /// <param name="deployment">The deployment that the stack belongs to.</param>
     /// <param name="templates">The paths of all scanned templates.</param>
@@ -35,76 +35,89 @@ internal sealed partial class CloudFormationStack
     {
         _deployment = deployment;
         _evaluation = deployment.Evaluation;
-        _templates = templates;
-        _template = deployment.Document(paths[^1]);
+        _templatePaths = templates;
+        _template = deployment.ReadDocument(paths[^1]);
         _name = name;
-        (_parameters, _conditions, _outputs, _nested) = (new(_evaluation), new(_evaluation), new(_evaluation), new(_evaluation));
+        (_parameters, _conditions, _outputs, _nestedStacks) = (
+            new(_evaluation),
+            new(_evaluation),
+            new(_evaluation),
+            new(_evaluation)
+        );
         _evaluation.Budget.Spend(1000);
-        Section("Parameters").ForEach(p => _parameters.Declare(p.Key, p.At, () => Input(p, inputs[p.Key])));
-        Section("Conditions").ForEach(c => _conditions.Declare(c.Key, c.At, () => Evaluate(c.Node, c.Scope)));
-        Section("Outputs").ForEach(o => _outputs.Declare(o.Key, o.At, () => Evaluate(o.Node["Value"], o.Scope)));
-        Section("Resources").ForEach(r => _resources[r.Key] = r);
+        ReadSection("Parameters").ForEach(p => _parameters.DeclareMember(p.Key, p.At, () => ResolveParameter(p, inputs[p.Key])));
+        ReadSection("Conditions").ForEach(c => _conditions.DeclareMember(c.Key, c.At, () => Evaluate(c.Node, c.Scope)));
+        ReadSection("Outputs").ForEach(o => _outputs.DeclareMember(o.Key, o.At, () => Evaluate(o.Node["Value"], o.Scope)));
+        ReadSection("Resources").ForEach(r => _resources[r.Key] = r);
         var nestedStacks = _resources.Values.Where(r =>
             r.Node["Type"]?.Text is "AWS::CloudFormation::Stack" or "AWS::Serverless::Application"
         );
         foreach (var stack in nestedStacks)
         {
-            _nested.Declare(stack.Key, stack.At, () => Nest(stack, paths));
+            _nestedStacks.DeclareMember(stack.Key, stack.At, () => CreateNestedStack(stack, paths));
         }
 
-        foreach (var output in Section("Outputs").Where(o => o.Node["Export"] is not null && ConditionOf(o).Truth != false))
+        foreach (
+            var output in ReadSection("Outputs")
+                .Where(o => o.Node["Export"] is not null && EvaluateEntryCondition(o).AsBoolean != false)
+        )
         {
             deployment.Exports[Evaluate(output.Node["Export"], output.Scope)["Name"].Text ?? ""] = () => _outputs[output.Key]!;
         }
     }
 
-    private Symbols Symbols => _evaluation.Symbols;
+    private SymbolicValueTable Symbols => _evaluation.Symbols;
 
     /// <summary>Adds the resources of this stack and of its nested stacks to the deployment.</summary>
-    public void DeclareResources(Doubt? existence = null)
+    public void DeclareResources(UnknownValueInfo? existence = null)
     {
         CheckRulesAndMacros();
         var deployed = _resources
-            .Values.Where(r => ConditionOf(r).Truth != false)
-            .Select(r => (Resource: r, Stack: _nested[r.Key]))
+            .Values.Where(r => EvaluateEntryCondition(r).AsBoolean != false)
+            .Select(r => (Resource: r, Stack: _nestedStacks[r.Key]))
             .ToList();
         foreach (var (resource, stack) in deployed)
         {
-            var uncertainty = ConditionOf(resource).Unknown ?? existence;
+            var uncertainty = EvaluateEntryCondition(resource).Unknown ?? existence;
             if (stack is null)
             {
-                _evaluation.Try(resource.At, () => DeclareResource(resource, uncertainty));
+                _evaluation.RunIsolated(resource.At, () => DeclareResource(resource, uncertainty));
             }
             else
             {
-                _evaluation.Try(resource.At, () => (stack.Data as CloudFormationStack)?.DeclareResources(uncertainty));
+                _evaluation.RunIsolated(resource.At, () => (stack.Data as CloudFormationStack)?.DeclareResources(uncertainty));
             }
         }
     }
 
     /// <summary>Applies SAM globals to a value: maps are merged, lists are concatenated, and scalars override.</summary>
-    private static Value Over(Value global, Value local)
+    private static Value MergeWithGlobals(Value global, Value local)
     {
         if (global.IsObject && local.IsObject)
         {
-            return Operands.Merge([global, local], Over);
+            return ValueOperations.MergeObjects([global, local], MergeWithGlobals);
         }
 
-        return global.IsList && local.IsList ? local with { Data = global.Items.Concat(local.Items).ToList() } : local.Or(global);
+        return global.IsList && local.IsList
+            ? local with
+            {
+                Data = global.Items.Concat(local.Items).ToList(),
+            }
+            : local.DefaultIfNull(global);
     }
 
     [GeneratedRegex(@"([$&])\{([^{}]*)\}")]
-    private static partial Regex Placeholder();
+    private static partial Regex GetPlaceholderRegex();
 
     /// <summary>Replaces the <c>Fn::ForEach</c> variables in a name. <c>&amp;{…}</c> keeps only letters and digits.</summary>
-    private static string WithItems(string name, Scope? scope)
+    private static string SubstituteLoopVariables(string name, BindingScope? scope)
     {
         if (scope is null)
         {
             return name;
         }
 
-        return Placeholder()
+        return GetPlaceholderRegex()
             .Replace(name, match =>
                 scope.Find(match.Groups[2].Value)?.Text is { } item
                     ? string.Concat(item.Where(c => match.Value[0] == '$' || char.IsAsciiLetterOrDigit(c)))
@@ -112,39 +125,45 @@ internal sealed partial class CloudFormationStack
             );
     }
 
-    private void DeclareResource(Entry resource, Doubt? existence)
+    private void DeclareResource(TemplateEntry resource, UnknownValueInfo? existence)
     {
-        var type = resource.Node["Type"]?.Text ?? throw Operands.Wanted("a resource with a type");
+        var type = resource.Node["Type"]?.Text ?? throw ValueOperations.CreateTypeError("a resource with a type");
         var globals = Evaluate(type.Split("::") is [_, "Serverless", var kind] ? _template.Find("Globals", kind) : null, null);
         var cdkPath = resource.Node.Find("Metadata", "aws:cdk:path")?.Text?.Split('/');
         var label = cdkPath is [_, .. { Length: > 0 } constructs, _] ? string.Join('-', constructs) : resource.Key;
         var initMetadata = resource.Node.Find("Metadata", "AWS::CloudFormation::Init") is { } init
-            ? Value.MapOf(("Metadata", Evaluate(init, resource.Scope)))
+            ? Value.CreateMap(("Metadata", Evaluate(init, resource.Scope)))
             : Value.Null;
-        var properties = Over(globals.Or(initMetadata), Evaluate(resource.Node["Properties"], resource.Scope));
+        var properties = MergeWithGlobals(
+            globals.DefaultIfNull(initMetadata),
+            Evaluate(resource.Node["Properties"], resource.Scope)
+        );
         var qualifiedLabel = string.Join('/', _name.Split('/').Skip(1).Append(label));
-        _deployment.Add(
-            new(KeyOf(resource.Key), $"cfn:{_name}/{resource.Key}", type, qualifiedLabel, resource.At, properties)
+        _deployment.AddResource(
+            new(GetResourceKey(resource.Key), $"cfn:{_name}/{resource.Key}", type, qualifiedLabel, resource.At, properties)
             {
-                Existence = existence,
+                ExistenceUncertainty = existence,
             }
         );
     }
 
-    private string KeyOf(string logicalId) => $"{_deployment.Root.Path} {_name}/{logicalId}";
+    private string GetResourceKey(string logicalId) => $"{_deployment.Root.Path} {_name}/{logicalId}";
 
-    private List<Entry> Section(string name) => [.. Entries(_template[name], null)];
+    private List<TemplateEntry> ReadSection(string name) => [.. ExpandEntries(_template[name], null)];
 
-    private Value ConditionOf(Entry entry) =>
+    private Value EvaluateEntryCondition(TemplateEntry entry) =>
         entry.Node["Condition"] is { } name
-            ? _evaluation.Guard(name.At, () => Condition(WithItems(Evaluate(name, entry.Scope).String, entry.Scope)))
+            ? _evaluation.EvaluateOrUnknown(name.At, () =>
+                GetNamedCondition(SubstituteLoopVariables(Evaluate(name, entry.Scope).AsString, entry.Scope))
+            )
             : true;
 
-    private Value Condition(string name) => _conditions[name] ?? throw Operands.Wanted("a declared condition");
+    private Value GetNamedCondition(string name) =>
+        _conditions[name] ?? throw ValueOperations.CreateTypeError("a declared condition");
 
     private void CheckRulesAndMacros()
     {
-        var activeRules = Section("Rules")
+        var activeRules = ReadSection("Rules")
             .Select(r => Evaluate(r.Node, null))
             .Where(r => r["RuleCondition"].Data is null or true);
         foreach (var rule in activeRules)
@@ -154,7 +173,7 @@ internal sealed partial class CloudFormationStack
                 .ForEach(a => _evaluation.AddGap(a["Assert"].At, "the parameters violate this rule", GapKind.Error));
         }
 
-        var transforms = Operands.Flatten(Evaluate(_template["Transform"], null)).Items;
+        var transforms = ValueOperations.Flatten(Evaluate(_template["Transform"], null)).Items;
         foreach (var macro in transforms.Where(t => t.Text?.StartsWith("AWS::", StringComparison.Ordinal) == false))
         {
             _evaluation.AddGap(macro.At, "this macro is not run", deploys: true);
@@ -164,14 +183,17 @@ internal sealed partial class CloudFormationStack
     /// <summary>
     /// Returns the value of a parameter. A Systems Manager parameter is unknown, because its default is only a lookup key.
     /// </summary>
-    private Value Input(Entry parameter, Value input)
+    private Value ResolveParameter(TemplateEntry parameter, Value input)
     {
         var (type, defaultValue) = (parameter.Node["Type"]?.Text ?? "", Evaluate(parameter.Node["Default"], null));
         var isRootStack = !_name.Contains('/');
-        var value = input.IsNull && isRootStack ? _deployment.DefaultOf(parameter.Key, defaultValue) : input.Or(defaultValue);
+        var value =
+            input.IsNull && isRootStack
+                ? _deployment.ResolveDefaultValue(parameter.Key, defaultValue)
+                : input.DefaultIfNull(defaultValue);
         if (value.IsNull || type.StartsWith("AWS::SSM::Parameter::Value", StringComparison.Ordinal))
         {
-            return _evaluation.Missing("the parameter", parameter.Key, parameter.At);
+            return _evaluation.CreateMissingInput("the parameter", parameter.Key, parameter.At);
         }
 
         if (type.Contains("List", StringComparison.Ordinal) && !value.IsList)
@@ -179,7 +201,7 @@ internal sealed partial class CloudFormationStack
             value = Split(",", value);
         }
 
-        return parameter.Node["NoEcho"]?.Text is "true" or "True" ? _evaluation.Secrets.Hide(value) : value;
+        return parameter.Node["NoEcho"]?.Text is "true" or "True" ? _evaluation.Secrets.Mask(value) : value;
     }
 
     /// <summary>
@@ -187,36 +209,36 @@ internal sealed partial class CloudFormationStack
     /// </summary>
     private Value Split(string separator, Value text)
     {
-        if (Symbols.Only(text) is { Resource: null })
+        if (Symbols.GetSingleSymbol(text) is { ResourceKey: null })
         {
             return text;
         }
 
-        return _evaluation.Secrets.Compute([text], args =>
+        return _evaluation.Secrets.InvokeWithSecrets([text], args =>
         {
-            var parts = args[0].String.Split(separator, StringSplitOptions.TrimEntries);
-            return new(parts.Select(part => Symbols.ByMarks(new(part, text.At))).ToList(), text.At);
+            var parts = args[0].AsString.Split(separator, StringSplitOptions.TrimEntries);
+            return new(parts.Select(part => Symbols.InferUnknownFromPlaceholders(new(part, text.At))).ToList(), text.At);
         })!;
     }
 
-    private Value Nest(Entry stack, string[] paths)
+    private Value CreateNestedStack(TemplateEntry stack, string[] paths)
     {
         var properties = Evaluate(stack.Node["Properties"], stack.Scope);
-        var url = Symbols.Replace(
+        var url = Symbols.ReplacePlaceholders(
             stack.Node.Find("Metadata", "aws:asset:path")?.Text
-                ?? properties["TemplateURL"].Or(properties["Location"]).Text
+                ?? properties["TemplateURL"].DefaultIfNull(properties["Location"]).Text
                 ?? "",
             _ => "/"
         );
-        var path = CloudRoot.Locate(url, paths[^1], _templates);
-        var nested = Symbols.Unknown(KeyOf(stack.Key), "it is the output of a stack that is not read");
+        var path = CloudRootModule.FindTemplatePath(url, paths[^1], _templatePaths);
+        var nested = Symbols.GetOrCreateUnknown(GetResourceKey(stack.Key), "it is the output of a stack that is not read");
         if (path is null)
         {
             _evaluation.AddGap(stack.At, $"the template of the stack '{stack.Key}' is not in the scanned files", deploys: true);
             return nested;
         }
 
-        _evaluation.Try(stack.At, () =>
+        _evaluation.RunIsolated(stack.At, () =>
         {
             if (paths.Contains(path))
             {
@@ -226,7 +248,7 @@ internal sealed partial class CloudFormationStack
             nested = new(
                 new CloudFormationStack(
                     _deployment,
-                    _templates,
+                    _templatePaths,
                     [.. paths, path],
                     $"{_name}/{stack.Key}",
                     properties["Parameters"]
@@ -237,7 +259,7 @@ internal sealed partial class CloudFormationStack
     }
 
     /// <summary>Returns the entries of a mapping, with each <c>Fn::ForEach</c> loop expanded.</summary>
-    private IEnumerable<Entry> Entries(YamlNode? mapping, Scope? scope) =>
+    private IEnumerable<TemplateEntry> ExpandEntries(YamlNode? mapping, BindingScope? scope) =>
         (mapping?.Entries ?? []).SelectMany(entry =>
         {
             _evaluation.Budget.Spend(25);
@@ -246,54 +268,52 @@ internal sealed partial class CloudFormationStack
                 || entry.Value.Items is not [var name, var source, var body]
             )
             {
-                return [new Entry(WithItems(entry.Key, scope), entry.KeyAt, entry.Value, scope)];
+                return [new TemplateEntry(SubstituteLoopVariables(entry.Key, scope), entry.KeyPosition, entry.Value, scope)];
             }
 
             var items = Evaluate(source, scope);
-            if (items.Unknown is { } doubt)
+            if (items.Unknown is { } unknown)
             {
-                _evaluation.AddGap(entry.KeyAt, $"the resources of this loop are unknown: {doubt.Reason}", deploys: true);
+                _evaluation.AddGap(entry.KeyPosition, $"the resources of this loop are unknown: {unknown.Reason}", deploys: true);
             }
 
-            return items.Items.SelectMany(item => Entries(body, new(name.Text, item, scope)));
+            return items.Items.SelectMany(item => ExpandEntries(body, new(name.Text, item, scope)));
         });
 
-    private Value Evaluate(YamlNode? node, Scope? scope) =>
+    private Value Evaluate(YamlNode? node, BindingScope? scope) =>
         node switch
         {
             null => Value.Null,
-            { Tag: ['!', .. var name] } => _evaluation.Guard(node.At, () =>
-                Intrinsic(name, node, () => Content(node, scope), scope)
+            { Tag: ['!', .. var name] } => _evaluation.EvaluateOrUnknown(node.At, () =>
+                EvaluateIntrinsicFunction(name, node, () => EvaluateUntagged(node, scope), scope)
             ),
             {
                 Entries: [{ Key: "Ref" or ['F', 'n', ':', ':', ..] } or { Key: "Condition", Value: YamlScalar }]
                     and [var (key, _, inner)]
-            } when key.Split("::") is { Length: < 3 } steps => _evaluation.Guard(node.At, () =>
-                Intrinsic(steps[^1], inner, () => Evaluate(inner, scope), scope)
+            } when key.Split("::") is { Length: < 3 } steps => _evaluation.EvaluateOrUnknown(node.At, () =>
+                EvaluateIntrinsicFunction(steps[^1], inner, () => Evaluate(inner, scope), scope)
             ),
-            _ => Content(node, scope),
+            _ => EvaluateUntagged(node, scope),
         };
 
     /// <summary>Evaluates a node, ignoring its tag. Items that evaluate to <c>AWS::NoValue</c> are omitted.</summary>
-    private Value Content(YamlNode node, Scope? scope) =>
-        _evaluation.Nested(() =>
+    private Value EvaluateUntagged(YamlNode node, BindingScope? scope) =>
+        _evaluation.EvaluateWithDepthLimit(() =>
             node switch
             {
-                YamlMapping { Tag: not null, Entries: [{ Key: "Ref" or ['F', 'n', ':', ':', ..] } only] } => Intrinsic(
-                    only.Key.Split("::")[^1],
-                    only.Value,
-                    () => Evaluate(only.Value, scope),
-                    scope
-                ),
-                YamlMapping => Value.MapOf(
-                    Entries(node, scope)
-                        .Select(e => (e.Key, Value: Evaluate(e.Node, e.Scope).PlacedAt(e.At)))
+                YamlMapping { Tag: not null, Entries: [{ Key: "Ref" or ['F', 'n', ':', ':', ..] } only] } =>
+                    EvaluateIntrinsicFunction(only.Key.Split("::")[^1], only.Value, () => Evaluate(only.Value, scope), scope),
+                YamlMapping => Value.CreateMap(
+                    ExpandEntries(node, scope)
+                        .Select(e => (e.Key, Value: Evaluate(e.Node, e.Scope).WithKeyPosition(e.At)))
                         .Where(e => !e.Value.IsNull)
                 ) with
                 {
                     At = node.At,
                 },
-                YamlSequence => Value.ListOf(node.Items.Select(item => Evaluate(item, scope)).Where(item => !item.IsNull)) with
+                YamlSequence => Value.CreateList(
+                    node.Items.Select(item => Evaluate(item, scope)).Where(item => !item.IsNull)
+                ) with
                 {
                     At = node.At,
                 },
@@ -301,63 +321,68 @@ internal sealed partial class CloudFormationStack
                 {
                     Unknown = new("it is looked up at deployment time"),
                 },
-                _ => YamlConversion.Plain.ToValue(node),
+                _ => YamlValueConverter.Default.ToValue(node),
             }
         );
 
-    private Value Intrinsic(string name, YamlNode node, Func<Value> evaluate, Scope? scope)
+    private Value EvaluateIntrinsicFunction(string name, YamlNode node, Func<Value> evaluateArgument, BindingScope? scope)
     {
         if ((name, node.Items) is ("If", [var condition, var then, var otherwise]))
         {
-            return _evaluation.Choose(
-                Condition(WithItems(Evaluate(condition, scope).String, scope)),
+            return _evaluation.EvaluateConditional(
+                GetNamedCondition(SubstituteLoopVariables(Evaluate(condition, scope).AsString, scope)),
                 () => Evaluate(then, scope),
                 () => Evaluate(otherwise, scope)
             );
         }
 
-        var argument = evaluate();
+        var argument = evaluateArgument();
         return (name, argument.Items) switch
         {
-            ("Ref" or "GetAtt", []) => Named(argument.String, scope),
-            ("GetAtt", var steps) => Named(_evaluation.Join(".", steps).String, scope),
-            ("Condition", _) => Condition(argument.String),
-            ("Sub", []) => Substitute(argument, Value.Null, scope),
-            ("Sub", [var text, .. var variables]) => Substitute(text, variables.FirstOrDefault(Value.Null), scope),
-            ("And" or "Or", var operands) => _evaluation.Decide(name == "Or", operands),
-            ("Not", [var operand]) => _evaluation.Not(operand),
-            ("Equals", [var one, var other]) => _evaluation.AreEqual(one, other, (a, b) => a.Text == b.Text),
+            ("Ref" or "GetAtt", []) => ResolveReference(argument.AsString, scope),
+            ("GetAtt", var steps) => ResolveReference(_evaluation.Join(".", steps).AsString, scope),
+            ("Condition", _) => GetNamedCondition(argument.AsString),
+            ("Sub", []) => EvaluateSub(argument, Value.Null, scope),
+            ("Sub", [var text, .. var variables]) => EvaluateSub(text, variables.FirstOrDefault(Value.Null), scope),
+            ("And" or "Or", var operands) => _evaluation.EvaluateShortCircuit(name == "Or", operands),
+            ("Not", [var operand]) => _evaluation.Negate(operand),
+            ("Equals", [var one, var other]) => _evaluation.EvaluateEquality(one, other, (a, b) => a.Text == b.Text),
             ("Base64", _) => argument,
-            ("GetAZs", _) => CloudDeployment.ZonesOf(Value.Null, MostZones),
-            ("ImportValue", _) => _deployment.Import(argument.String)
-                ?? Symbols.Unknown("export " + argument.Text, "it is not exported by exactly one scanned template"),
-            ("Split", [var separator, var text]) => Split(separator.String, text),
-            ("Select", [var index, { IsOpaque: true } list]) => Symbols.Below(list, index.Text),
+            ("GetAZs", _) => CloudDeployment.CreateZoneNames(Value.Null, MaxAvailabilityZones),
+            ("ImportValue", _) => _deployment.ResolveImport(argument.AsString)
+                ?? Symbols.GetOrCreateUnknown("export " + argument.Text, "it is not exported by exactly one scanned template"),
+            ("Split", [var separator, var text]) => Split(separator.AsString, text),
+            ("Select", [var index, { IsOpaque: true } list]) => Symbols.GetUnknownMember(list, index.Text),
             ("Select", [_, { Items: [{ IsOpaque: true } whole] }]) => whole,
-            ("Length" or "ToJsonString", _) => _evaluation.Apply(
+            ("Length" or "ToJsonString", _) => _evaluation.ApplyFunction(
                 name,
                 [argument],
-                a => name == "Length" ? (Value)a[0].List.Count : Templates.GoText.ToJson(a[0]),
+                a => name == "Length" ? (Value)a[0].AsList.Count : Templates.GoFormatter.ToJson(a[0]),
                 isShallow: name == "Length"
             ),
             ("Transform", _) => throw new EvaluationException("this macro is not run"),
-            _ => _evaluation.Apply(name, [.. argument.Items], a => Compute(name, a), isShallow: name == "Select"),
+            _ => _evaluation.ApplyFunction(
+                name,
+                [.. argument.Items],
+                a => InvokePureFunction(name, a),
+                isShallow: name == "Select"
+            ),
         };
     }
 
     /// <summary>Evaluates an intrinsic function on its evaluated arguments. Returns null if it is not supported.</summary>
-    private Value? Compute(string name, Value[] args) =>
+    private Value? InvokePureFunction(string name, Value[] args) =>
         name switch
         {
-            "Join" => _evaluation.Join(args[0].String, args[1].List),
-            "Select" => args[1].List[args[0].Whole],
-            "FindInMap" => _template.Find("Mappings", args[0].String, args[1].String, args[2].String) is { } found
+            "Join" => _evaluation.Join(args[0].AsString, args[1].AsList),
+            "Select" => args[1].AsList[args[0].AsInt32],
+            "FindInMap" => _template.Find("Mappings", args[0].AsString, args[1].AsString, args[2].AsString) is { } found
                 ? Evaluate(found, null)
                 : args[3]["DefaultValue"],
             "Cidr" => EvaluateCidr(args),
-            "Contains" => args[0].List.Exists(item => item.Text == args[1].Text),
-            "EachMemberEquals" => args[0].List.TrueForAll(item => item.Text == args[1].Text),
-            "EachMemberIn" => !args[0].List.ExceptBy(args[1].List.Select(item => item.Text), item => item.Text).Any(),
+            "Contains" => args[0].AsList.Exists(item => item.Text == args[1].Text),
+            "EachMemberEquals" => args[0].AsList.TrueForAll(item => item.Text == args[1].Text),
+            "EachMemberIn" => !args[0].AsList.ExceptBy(args[1].AsList.Select(item => item.Text), item => item.Text).Any(),
             _ => null,
         };
 
@@ -366,13 +391,17 @@ internal sealed partial class CloudFormationStack
     /// </summary>
     private static Value EvaluateCidr(Value[] args)
     {
-        return Value.ListOf(Enumerable.Range(0, checked((short)args[1].Whole)).Select(CreateSubnet));
+        return Value.CreateList(Enumerable.Range(0, checked((short)args[1].AsInt32)).Select(CreateSubnet));
 
         string CreateSubnet(int number)
         {
-            var block = args[0].String;
+            var block = args[0].AsString;
             var addressBits = block.Contains(':') ? 128 : 32;
-            return Networks.Subnet(block, addressBits - args[2].Whole - System.Net.IPNetwork.Parse(block).PrefixLength, number);
+            return CidrCalculator.GetSubnet(
+                block,
+                addressBits - args[2].AsInt32 - System.Net.IPNetwork.Parse(block).PrefixLength,
+                number
+            );
         }
     }
 
@@ -380,35 +409,43 @@ internal sealed partial class CloudFormationStack
     /// Evaluates <c>Ref</c>, or <c>Fn::GetAtt</c> if the name contains a dot. An undeclared name is treated as a resource,
     /// because SAM generates resources that are not in the template.
     /// </summary>
-    private Value Named(string name, Scope? scope)
+    private Value ResolveReference(string name, BindingScope? scope)
     {
         if ((scope?.Find(name) ?? _parameters[name]) is { } variable)
         {
             return variable;
         }
 
-        return WithItems(name, scope).Split('.') switch
+        return SubstituteLoopVariables(name, scope).Split('.') switch
         {
             ["AWS::NoValue"] => Value.Null,
             ["AWS::Partition"] => "aws",
             ["AWS::URLSuffix"] => "amazonaws.com",
             [['A', 'W', 'S', ':', ..]] => CreateUnknownPseudoParameter(name),
-            [var stack, "Outputs", var output] when _nested[stack] is { } nested => GetNestedOutput(nested, output),
-            var segments => Symbols.Reference(KeyOf(segments[0]), segments.Length > 1 ? segments[^1] : "id"),
+            [var stack, "Outputs", var output] when _nestedStacks[stack] is { } nested => GetNestedOutput(nested, output),
+            var segments => Symbols.GetResourceAttribute(GetResourceKey(segments[0]), segments.Length > 1 ? segments[^1] : "id"),
         };
     }
 
     private Value CreateUnknownPseudoParameter(string name) =>
-        Symbols.Unknown(name == "AWS::StackName" ? KeyOf(name) : name, $"'{name}' is chosen at deployment time");
+        Symbols.GetOrCreateUnknown(
+            name == "AWS::StackName" ? GetResourceKey(name) : name,
+            $"'{name}' is chosen at deployment time"
+        );
 
     private Value GetNestedOutput(Value nestedStack, string output) =>
         nestedStack.Data is CloudFormationStack stack
-            ? stack._outputs[output] ?? throw Operands.Wanted("a declared output")
-            : Symbols.Below(nestedStack, output);
+            ? stack._outputs[output] ?? throw ValueOperations.CreateTypeError("a declared output")
+            : Symbols.GetUnknownMember(nestedStack, output);
 
-    private Value Substitute(Value text, Value variables, Scope? scope)
+    private Value EvaluateSub(Value text, Value variables, BindingScope? scope)
     {
-        return Symbols.ByMarks(text with { Data = Placeholder().Replace(WithItems(text.String, scope), ExpandPlaceholder) });
+        return Symbols.InferUnknownFromPlaceholders(
+            text with
+            {
+                Data = GetPlaceholderRegex().Replace(SubstituteLoopVariables(text.AsString, scope), ExpandPlaceholder),
+            }
+        );
 
         string ExpandPlaceholder(Match match)
         {
@@ -423,9 +460,12 @@ internal sealed partial class CloudFormationStack
                 return $"${{{literal}}}";
             }
 
-            return _evaluation.Budget.Walk(variables.Map?.GetValueOrDefault(name) ?? Named(name, scope)).Text ?? "";
+            return _evaluation
+                .Budget.SpendOnTraversal(variables.Map?.GetValueOrDefault(name) ?? ResolveReference(name, scope))
+                .Text
+                ?? "";
         }
     }
 
-    private sealed record Entry(string Key, SourcePosition At, YamlNode Node, Scope? Scope);
+    private sealed record TemplateEntry(string Key, SourcePosition At, YamlNode Node, BindingScope? Scope);
 }

@@ -7,7 +7,7 @@ namespace Spof.Manifests.Clouds.Terraform;
 internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, SourcePosition? At)
 {
     /// <summary>The keys that denote blocks in the JSON syntax, by parent block type, with their number of labels.</summary>
-    private static readonly Dictionary<(string ParentType, string Key), int> JsonBlocks = new()
+    private static readonly Dictionary<(string ParentType, string Key), int> JsonBlockLabelCounts = new()
     {
         [("", "resource")] = 2,
         [("", "data")] = 2,
@@ -23,7 +23,7 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
         [("content", "dynamic")] = 1,
     };
 
-    public Dictionary<string, Property> Attributes { get; } = [];
+    public Dictionary<string, ObjectPropertySyntax> Attributes { get; } = [];
 
     public List<HclBlock> Blocks { get; } = [];
 
@@ -31,27 +31,27 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
     public string Name => Labels.Count > 0 ? Labels[^1] : "";
 
     /// <summary>Gets the block type, or for a <c>dynamic</c> block the type of the blocks that it generates.</summary>
-    public string MadeType => Type == "dynamic" ? Name : Type;
+    public string EffectiveType => Type == "dynamic" ? Name : Type;
 
-    public IEnumerable<HclBlock> All(string type) => Blocks.Where(block => block.Type == type);
+    public IEnumerable<HclBlock> GetBlocks(string type) => Blocks.Where(block => block.Type == type);
 
     /// <summary>Returns the text of an attribute, or null if the attribute is missing or not a literal.</summary>
-    public string? Constant(string name) => (Attributes.GetValueOrDefault(name)?.Value as Literal)?.Value.Text;
+    public string? GetConstantText(string name) => (Attributes.GetValueOrDefault(name)?.Value as LiteralExpression)?.Value.Text;
 
     /// <summary>Merges a block from an override file. Attributes are replaced by name, and nested blocks by type.</summary>
-    public void Override(HclBlock other)
+    public void ApplyOverride(HclBlock other)
     {
         other.Attributes.ToList().ForEach(attribute => Attributes[attribute.Key] = attribute.Value);
-        Blocks.RemoveAll(own => other.Blocks.Exists(block => block.MadeType == own.MadeType));
+        Blocks.RemoveAll(existing => other.Blocks.Exists(block => block.EffectiveType == existing.EffectiveType));
         Blocks.AddRange(other.Blocks);
     }
 
     /// <summary>Adds the attributes and blocks of a body in the JSON syntax, and returns this block.</summary>
-    public HclBlock WithJson(YamlNode body)
+    public HclBlock AddJsonBody(YamlNode body)
     {
         foreach (var (key, at, node) in body.Entries.Where(e => e.Key != "//"))
         {
-            if (JsonBlocks.TryGetValue((Type, key), out var labelCount))
+            if (JsonBlockLabelCounts.TryGetValue((Type, key), out var labelCount))
             {
                 Blocks.AddRange(ReadJsonBlocks(new(key, [], at), labelCount, node));
             }
@@ -70,8 +70,8 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
             ("variable", "type") or ("resource", "provider") or ("dynamic", "iterator") => new HclParser(
                 node.Text ?? "",
                 at
-            ).ReadWhole(),
-            ("variable", _) => new Literal(YamlConversion.Plain.ToValue(node)),
+            ).ReadCompleteExpression(),
+            ("variable", _) => new LiteralExpression(YamlValueConverter.Default.ToValue(node)),
             _ => ReadJsonExpression(node),
         };
 
@@ -85,11 +85,11 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
 
         if (header.Labels.Count == labelCount)
         {
-            return [new HclBlock(header.Type, header.Labels, header.At).WithJson(node)];
+            return [new HclBlock(header.Type, header.Labels, header.At).AddJsonBody(node)];
         }
 
         return node.Entries.SelectMany(e =>
-            ReadJsonBlocks(new(header.Type, [.. header.Labels, e.Key], e.KeyAt), labelCount, e.Value)
+            ReadJsonBlocks(new(header.Type, [.. header.Labels, e.Key], e.KeyPosition), labelCount, e.Value)
         );
     }
 
@@ -97,14 +97,14 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
         node switch
         {
             YamlMapping => new ObjectExpression([
-                .. node.Entries.Select(e => new Property(
-                    new HclParser(e.Key, e.KeyAt).ReadTemplateFile(),
+                .. node.Entries.Select(e => new ObjectPropertySyntax(
+                    new HclParser(e.Key, e.KeyPosition).ReadTemplateFile(),
                     ReadJsonExpression(e.Value),
-                    e.KeyAt
+                    e.KeyPosition
                 )),
             ]),
             YamlSequence => new ListExpression([.. node.Items.Select(ReadJsonExpression)]),
             YamlScalar { IsPlain: false } text => new HclParser(text.Value, text.At).ReadTemplateFile(),
-            _ => new Literal(YamlConversion.Plain.ToValue(node)),
+            _ => new LiteralExpression(YamlValueConverter.Default.ToValue(node)),
         };
 }

@@ -8,81 +8,91 @@ namespace Spof.Manifests.Clouds.Terraform;
 internal sealed class HclParser(string text, SourcePosition? start) : ExpressionParser(text, start)
 {
     /// <summary>The name of the internal function that converts the operand of a splat expression to a list.</summary>
-    public const string Splat = "[*]";
+    public const string SplatFunctionName = "[*]";
 
     public HclBlock ReadFile()
     {
-        var file = new HclBlock("", [], Here());
-        ReadDeclarations(() => ReadMember(file));
+        var file = new HclBlock("", [], GetCurrentPosition());
+        ReadDeclarations(() => ReadAttributeOrBlock(file));
         return file;
     }
 
-    public Expression ReadWhole() => ReadExpression() is var whole && Peek() == '\0' ? whole : throw Expected("the end");
+    public Expression ReadCompleteExpression() =>
+        ReadExpression() is var whole && Peek() == '\0' ? whole : throw CreateExpectedError("the end");
 
     public Expression ReadTemplateFile() => ReadTemplate(isQuoted: false, "").Text;
 
-    protected override bool IsInWord(char c) => base.IsInWord(c) || c == '-';
+    protected override bool IsIdentifierChar(char c) => base.IsIdentifierChar(c) || c == '-';
 
     /// <summary>Converts the result to a string if one branch is a string and the other is a number or Boolean.</summary>
-    protected override Expression Typed(Conditional choice) =>
+    protected override Expression ApplyConditionalConversion(ConditionalExpression choice) =>
         (choice.Then, choice.Else) switch
         {
-            (Literal { Value.Data: string }, Literal { Value.Data: long or bool })
-            or (Literal { Value.Data: long or bool }, Literal { Value.Data: string }) => new Call("tostring", choice),
+            (LiteralExpression { Value.Data: string }, LiteralExpression { Value.Data: long or bool })
+            or (LiteralExpression { Value.Data: long or bool }, LiteralExpression { Value.Data: string }) => new CallExpression(
+                "tostring",
+                choice
+            ),
             _ => choice,
         };
 
     protected override Expression ReadOperand()
     {
-        if (IsInWord(Current))
+        if (IsIdentifierChar(CurrentChar))
         {
             return ReadVariableOrCall();
         }
 
-        if (Take("\""))
+        if (TryConsume("\""))
         {
             return ReadTemplate(isQuoted: true, "").Text;
         }
 
-        if (Take("<<"))
+        if (TryConsume("<<"))
         {
             return ReadHeredoc();
         }
 
-        if (Take("("))
+        if (TryConsume("("))
         {
-            return Before(ReadExpression(), ")");
+            return ExpectAfter(ReadExpression(), ")");
         }
 
-        if (Take("["))
+        if (TryConsume("["))
         {
-            return Take("for") ? ReadFor("]") : new ListExpression(ReadItems("]", ReadExpression));
+            return TryConsume("for") ? ReadFor("]") : new ListExpression(ReadItems("]", ReadExpression));
         }
 
-        if (Take("{"))
+        if (TryConsume("{"))
         {
-            return Take("for") ? ReadFor("}") : new ObjectExpression(ReadItems("}", ReadProperty));
+            return TryConsume("for") ? ReadFor("}") : new ObjectExpression(ReadItems("}", ReadProperty));
         }
 
-        throw Expected("an expression");
+        throw CreateExpectedError("an expression");
     }
 
-    protected override Expression ReadAccesses(Expression target)
+    protected override Expression ReadPostfixOperations(Expression target)
     {
         while (true)
         {
             target = ReadAttributes(target);
-            if (Take(".*"))
+            if (TryConsume(".*"))
             {
-                target = new For(new(null, Splat, new Call(Splat, target)), ReadAttributes(new Variable(Splat)));
+                target = new ForExpression(
+                    new(null, SplatFunctionName, new CallExpression(SplatFunctionName, target)),
+                    ReadAttributes(new VariableExpression(SplatFunctionName))
+                );
             }
-            else if (Take(Splat))
+            else if (TryConsume(SplatFunctionName))
             {
-                return new For(new(null, Splat, new Call(Splat, target)), Nested(() => ReadAccesses(new Variable(Splat))));
+                return new ForExpression(
+                    new(null, SplatFunctionName, new CallExpression(SplatFunctionName, target)),
+                    ReadWithDepthLimit(() => ReadPostfixOperations(new VariableExpression(SplatFunctionName)))
+                );
             }
-            else if (Take("["))
+            else if (TryConsume("["))
             {
-                target = new MemberAccess(target, Before(ReadExpression(), "]"));
+                target = new MemberAccessExpression(target, ExpectAfter(ReadExpression(), "]"));
             }
             else
             {
@@ -93,94 +103,98 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
 
     private Expression ReadVariableOrCall()
     {
-        var name = ReadWord();
-        while (TakeHere("::"))
+        var name = ReadIdentifier();
+        while (TryConsumeAdjacent("::"))
         {
-            name += "::" + ReadWord();
+            name += "::" + ReadIdentifier();
         }
 
-        return !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", ReadArgument)]) : new Variable(name);
+        return !IsAtLineStart && TryConsume("(")
+            ? new CallExpression(name, [.. ReadItems(")", ReadArgument)])
+            : new VariableExpression(name);
     }
 
     private Expression ReadArgument()
     {
         var argument = ReadExpression();
-        return Take("...") ? new Spread(argument) : argument;
+        return TryConsume("...") ? new SpreadExpression(argument) : argument;
     }
 
     private Expression ReadAttributes(Expression target)
     {
-        while (!Sees("..") && !Sees(".*") && Take("."))
+        while (!IsNextToken("..") && !IsNextToken(".*") && TryConsume("."))
         {
-            target = new MemberAccess(target, new Literal(ReadWord()));
+            target = new MemberAccessExpression(target, new LiteralExpression(ReadIdentifier()));
         }
 
         return target;
     }
 
-    private HclBlock ReadMember(HclBlock around)
+    private HclBlock ReadAttributeOrBlock(HclBlock parent)
     {
-        var (at, name) = (Here(), ReadWord());
-        if (Take("="))
+        var (at, name) = (GetCurrentPosition(), ReadIdentifier());
+        if (TryConsume("="))
         {
-            around.Attributes[name] = new(null, ReadExpression(), at);
-            return around;
+            parent.Attributes[name] = new(null, ReadExpression(), at);
+            return parent;
         }
 
         var labels = new List<string>();
-        while (!Take("{"))
+        while (!TryConsume("{"))
         {
-            if (StartsLine)
+            if (IsAtLineStart)
             {
                 throw new EvaluationException("'=' or '{' is expected here", at);
             }
 
-            labels.Add(Take("\"") ? Before(ReadWhile(c => c is not ('"' or '\n' or '\0')), "\"") : ReadWord());
+            labels.Add(TryConsume("\"") ? ExpectAfter(ReadWhile(c => c is not ('"' or '\n' or '\0')), "\"") : ReadIdentifier());
         }
 
         var block = new HclBlock(name, labels, at);
-        while (!Take("}"))
+        while (!TryConsume("}"))
         {
-            Nested(() => Current == '\0' ? throw new EvaluationException("this block is not closed", at) : ReadMember(block));
+            ReadWithDepthLimit(() =>
+                CurrentChar == '\0' ? throw new EvaluationException("this block is not closed", at) : ReadAttributeOrBlock(block)
+            );
         }
 
-        around.Blocks.Add(block);
-        return around;
+        parent.Blocks.Add(block);
+        return parent;
     }
 
-    private Property ReadProperty()
+    private ObjectPropertySyntax ReadProperty()
     {
-        var (at, isBare, key) = (Here(), Current != '(', ReadExpression());
-        Expect(Sees(":") ? ":" : "=");
-        return new(isBare && key is Variable word ? new Literal(word.Name) : key, ReadExpression(), at);
+        var (at, isBare, key) = (GetCurrentPosition(), CurrentChar != '(', ReadExpression());
+        Expect(IsNextToken(":") ? ":" : "=");
+        return new(isBare && key is VariableExpression word ? new LiteralExpression(word.Name) : key, ReadExpression(), at);
     }
 
-    private Loop ReadLoop()
+    private LoopClause ReadLoop()
     {
-        var firstName = ReadWord();
-        return Take(",")
-            ? new(firstName, Before(ReadWord(), "in"), ReadExpression())
-            : new(null, Before(firstName, "in"), ReadExpression());
+        var firstName = ReadIdentifier();
+        return TryConsume(",")
+            ? new(firstName, ExpectAfter(ReadIdentifier(), "in"), ReadExpression())
+            : new(null, ExpectAfter(firstName, "in"), ReadExpression());
     }
 
-    private For ReadFor(string closingBracket)
+    private ForExpression ReadFor(string closingBracket)
     {
-        var loop = Before(ReadLoop(), ":");
-        var key = closingBracket == "}" ? Before(ReadExpression(), "=>") : null;
+        var loop = ExpectAfter(ReadLoop(), ":");
+        var key = closingBracket == "}" ? ExpectAfter(ReadExpression(), "=>") : null;
         var body = ReadExpression();
-        var isGrouping = Take("...");
-        var filter = Take("if") ? ReadExpression() : null;
-        return Before(new For(loop, body, filter, key, isGrouping), closingBracket);
+        var isGrouping = TryConsume("...");
+        var filter = TryConsume("if") ? ReadExpression() : null;
+        return ExpectAfter(new ForExpression(loop, body, filter, key, isGrouping), closingBracket);
     }
 
     private Expression ReadHeredoc()
     {
-        var (isIndented, mark) = (TakeHere("-"), ReadWord());
+        var (isIndented, delimiter) = (TryConsumeAdjacent("-"), ReadIdentifier());
         SkipPast("\n");
-        var (at, lines) = (Here(), new List<string>());
-        while (ReadWhile(c => c is not ('\n' or '\0')) is var line && line.Trim() != mark)
+        var (at, lines) = (GetCurrentPosition(), new List<string>());
+        while (ReadWhile(c => c is not ('\n' or '\0')) is var line && line.Trim() != delimiter)
         {
-            lines.Add(TakeHere("\n") ? line : throw new EvaluationException("this heredoc is not closed", at));
+            lines.Add(TryConsumeAdjacent("\n") ? line : throw new EvaluationException("this heredoc is not closed", at));
         }
 
         var margin = isIndented ? GetCommonIndentation(lines) : 0;
@@ -196,33 +210,33 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             .Min();
 
     /// <summary>Reads a template up to one of the specified directives. An empty string means the end of the template.</summary>
-    private (Expression Text, string End) ReadTemplate(bool isQuoted, params string[] ends)
+    private (Expression Text, string End) ReadTemplate(bool isQuoted, params string[] terminators)
     {
-        var (at, parts, end) = (Here(), new List<Expression>(), (string?)null);
+        var (at, parts, end) = (GetCurrentPosition(), new List<Expression>(), (string?)null);
         while (end is null)
         {
-            parts.Add(new Literal(new(ReadLiteral(isQuoted), at)));
-            if (TakeHere("${~") || TakeHere("${"))
+            parts.Add(new LiteralExpression(new(ReadLiteral(isQuoted), at)));
+            if (TryConsumeAdjacent("${~") || TryConsumeAdjacent("${"))
             {
-                parts.Add(Closed(ReadExpression()));
+                parts.Add(ReadClosingBrace(ReadExpression()));
             }
-            else if (!TakeHere("%{~") && !TakeHere("%{"))
+            else if (!TryConsumeAdjacent("%{~") && !TryConsumeAdjacent("%{"))
             {
-                end = !isQuoted || TakeHere("\"") ? "" : throw Expected("the end of the string");
+                end = !isQuoted || TryConsumeAdjacent("\"") ? "" : throw CreateExpectedError("the end of the string");
             }
-            else if (Sees("if") || Sees("for"))
+            else if (IsNextToken("if") || IsNextToken("for"))
             {
-                parts.Add(Nested(() => ReadDirective(isQuoted)));
+                parts.Add(ReadWithDepthLimit(() => ReadDirective(isQuoted)));
             }
             else
             {
-                end = Closed(ReadWord());
+                end = ReadClosingBrace(ReadIdentifier());
             }
         }
 
-        if (!ends.Contains(end))
+        if (!terminators.Contains(end))
         {
-            throw Expected("another directive");
+            throw CreateExpectedError("another directive");
         }
 
         var template = parts switch
@@ -230,50 +244,58 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             [var literal] => literal,
 
             // A template that consists of a single interpolation keeps the type of its value.
-            [Literal { Value.Data: "" }, var only, Literal { Value.Data: "" }] when end == "" => only,
-            _ => new Call(Call.Interpolate, [.. parts]),
+            [LiteralExpression { Value.Data: "" }, var only, LiteralExpression { Value.Data: "" }] when end == "" => only,
+            _ => new CallExpression(CallExpression.InterpolationOperator, [.. parts]),
         };
         return (template, end);
     }
 
     private Expression ReadDirective(bool isQuoted)
     {
-        if (ReadWord() == "for")
+        if (ReadIdentifier() == "for")
         {
-            return new Call("join", new Literal(""), new For(Closed(ReadLoop()), ReadTemplate(isQuoted, "endfor").Text));
+            return new CallExpression(
+                "join",
+                new LiteralExpression(""),
+                new ForExpression(ReadClosingBrace(ReadLoop()), ReadTemplate(isQuoted, "endfor").Text)
+            );
         }
 
-        var (condition, (then, end)) = (Closed(ReadExpression()), ReadTemplate(isQuoted, "else", "endif"));
-        return new Conditional(condition, then, end == "else" ? ReadTemplate(isQuoted, "endif").Text : new Literal(""));
+        var (condition, (then, end)) = (ReadClosingBrace(ReadExpression()), ReadTemplate(isQuoted, "else", "endif"));
+        return new ConditionalExpression(
+            condition,
+            then,
+            end == "else" ? ReadTemplate(isQuoted, "endif").Text : new LiteralExpression("")
+        );
     }
 
     /// <summary>Reads the closing brace and returns the argument. <c>~}</c> also skips blanks to the end of the line.</summary>
-    private T Closed<T>(T inside)
+    private T ReadClosingBrace<T>(T content)
     {
-        if (!Take("~}"))
+        if (!TryConsume("~}"))
         {
-            return Before(inside, "}");
+            return ExpectAfter(content, "}");
         }
 
         ReadWhile(c => c is ' ' or '\t');
-        TakeHere("\n");
-        return inside;
+        TryConsumeAdjacent("\n");
+        return content;
     }
 
     private string ReadLiteral(bool isQuoted)
     {
         var literal = new StringBuilder();
-        while (Rest is not ([] or ['$' or '%', '{', ..]) && !(isQuoted && Current is '"' or '\n'))
+        while (RemainingText is not ([] or ['$' or '%', '{', ..]) && !(isQuoted && CurrentChar is '"' or '\n'))
         {
-            if (TakeHere("$${"))
+            if (TryConsumeAdjacent("$${"))
             {
                 literal.Append("${");
             }
-            else if (TakeHere("%%{"))
+            else if (TryConsumeAdjacent("%%{"))
             {
                 literal.Append("%{");
             }
-            else if (isQuoted && TakeHere("\\"))
+            else if (isQuoted && TryConsumeAdjacent("\\"))
             {
                 literal.Append(ReadEscape());
             }
@@ -283,29 +305,29 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             }
         }
 
-        var whole = literal.ToString();
-        var isBeforeStripMarker = Rest is [_, '{', '~', ..];
+        var result = literal.ToString();
+        var isBeforeStripMarker = RemainingText is [_, '{', '~', ..];
         if (!isBeforeStripMarker)
         {
-            return whole;
+            return result;
         }
 
-        return (whole.EndsWith('\n') ? whole[..^1] : whole).TrimEnd(' ', '\t');
+        return (result.EndsWith('\n') ? result[..^1] : result).TrimEnd(' ', '\t');
     }
 
     private string ReadEscape()
     {
-        var (meant, length) = Rest switch
+        var (character, length) = RemainingText switch
         {
             ['n', ..] => ("\n", 1),
             ['r', ..] => ("\r", 1),
             ['t', ..] => ("\t", 1),
-            ['"' or '\\', ..] => ($"{Current}", 1),
-            ['u', .. { Length: >= 4 } digits] => (CodePoint(digits[..4]), 5),
-            ['U', .. { Length: >= 8 } digits] => (CodePoint(digits[..8]), 9),
-            _ => throw Expected("an escape sequence"),
+            ['"' or '\\', ..] => ($"{CurrentChar}", 1),
+            ['u', .. { Length: >= 4 } digits] => (ParseHexCodePoint(digits[..4]), 5),
+            ['U', .. { Length: >= 8 } digits] => (ParseHexCodePoint(digits[..8]), 9),
+            _ => throw CreateExpectedError("an escape sequence"),
         };
         Index += length;
-        return meant;
+        return character;
     }
 }

@@ -9,14 +9,14 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Clouds.Terraform;
 
 /// <summary>Implements the Terraform 1.15 functions that do not depend on files, time, randomness or providers.</summary>
-internal sealed partial class TerraformFunctions(Evaluation evaluation)
+internal sealed partial class TerraformFunctions(EvaluationContext evaluation)
 {
-    private const int MaxRange = 1024;
+    private const int MaxRangeLength = 1024;
 
     /// <summary>The functions that do not inspect the items of lists and maps, or that can compare unknown items.</summary>
-    private static readonly HashSet<string> Shallow =
+    private static readonly HashSet<string> ShallowFunctionNames =
     [
-        HclParser.Splat,
+        HclParser.SplatFunctionName,
         "chunklist",
         "coalescelist",
         "compact",
@@ -47,76 +47,103 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
         {
             ("jsondecode" or "yamldecode", [var text]) => evaluation.Decode(text),
             ("nonsensitive" or "ephemeralasnull", [var value]) => value,
-            ("split", [{ Data: "," }, { IsOpaque: true } text]) when HasOnlyResourceIdUnknowns(text) => OfTexts(name, arguments)!,
-            ("sensitive", [var value]) => evaluation.Secrets.Hide(value),
-            ("base64encode" or "base64gzip", [{ Unknown: null } text]) when Symbols.HasMark(text.Text) => text,
-            ("coalesce", _) => Array.Find(Unified(arguments), a => a.Data is not (null or ""))
-                ?? throw Operands.Wanted("a non-empty value"),
-            ("alltrue" or "anytrue", [var all]) => evaluation.Decide(
+            ("split", [{ Data: "," }, { IsOpaque: true } text]) when HasOnlyResourceIdUnknowns(text) => InvokeStringFunction(
+                name,
+                arguments
+            )!,
+            ("sensitive", [var value]) => evaluation.Secrets.Mask(value),
+            ("base64encode" or "base64gzip", [{ Unknown: null } text]) when SymbolicValueTable.ContainsPlaceholder(text.Text) =>
+                text,
+            ("coalesce", _) => Array.Find(UnifyTypes(arguments), a => a.Data is not (null or ""))
+                ?? throw ValueOperations.CreateTypeError("a non-empty value"),
+            ("alltrue" or "anytrue", [var all]) => evaluation.EvaluateShortCircuit(
                 name == "anytrue",
-                all.Unknown is null ? all.List.Select(item => item.Or(false)) : [evaluation.Symbols.Below(all, name)]
+                all.Unknown is null
+                    ? all.AsList.Select(item => item.DefaultIfNull(false))
+                    : [evaluation.Symbols.GetUnknownMember(all, name)]
             ),
-            _ => evaluation.Apply(
+            _ => evaluation.ApplyFunction(
                 name,
                 arguments,
-                a => OfCollections(name, a) ?? OfTexts(name, a) ?? OfNumbers(name, a) ?? OfEncodings(name, a),
-                Shallow.Contains(name)
+                a =>
+                    InvokeCollectionFunction(name, a)
+                    ?? InvokeStringFunction(name, a)
+                    ?? InvokeNumericFunction(name, a)
+                    ?? InvokeEncodingFunction(name, a),
+                ShallowFunctionNames.Contains(name)
             ),
         };
 
     /// <summary>Converts numbers and Booleans to strings if any item is a string, as Terraform's type unification does.</summary>
-    private static Value[] Unified(IReadOnlyList<Value> items) =>
+    private static Value[] UnifyTypes(IReadOnlyList<Value> items) =>
         items.Any(item => item is { Data: string, Unknown: null })
             ? [.. items.Select(item => item with { Data = item.Text ?? item.Data })]
             : [.. items];
 
-    private static Value SetOf(IEnumerable<Value> items) => new(new ValueSet(Unified([.. items])));
+    private static Value CreateSet(IEnumerable<Value> items) => new(new ValueSet(UnifyTypes([.. items])));
 
-    private Value Walked(Value value) => evaluation.Budget.Walk(value);
+    private Value ChargeBudget(Value value) => evaluation.Budget.SpendOnTraversal(value);
 
     private bool HasOnlyResourceIdUnknowns(Value text) =>
-        evaluation.Symbols.In(text.Text).All(symbol => symbol is { Resource: not null, Label: "id" });
+        evaluation.Symbols.FindSymbols(text.Text).All(symbol => symbol is { ResourceKey: not null, Label: "id" });
 
-    private Value? OfCollections(string name, Value[] a) =>
+    private Value? InvokeCollectionFunction(string name, Value[] args) =>
         name switch
         {
-            HclParser.Splat => Value.ListOf(a[0].IsList || a[0].IsNull ? a[0].Items : [a[0]]),
-            "chunklist" => Value.ListOf(a[0].List.Chunk(a[1].Whole == 0 ? int.MaxValue : a[1].Whole).Select(Value.ListOf)),
-            "coalescelist" => a.First(list => list.List.Count > 0),
-            "compact" => Value.ListOf(a[0].List.Where(item => item.Data is not (null or ""))),
-            "concat" => Value.ListOf(a.SelectMany(list => Walked(list).List)),
-            "contains" => a[0].List.Exists(a[1].IsSameAs),
-            "distinct" => Value.ListOf(Unified(Walked(a[0]).List).DistinctBy(Operands.Identity)),
-            "element" when a[0].IsOpaque => evaluation.Symbols.Below(a[0], a[1].Text),
-            "element" => GetWrappedElement(a[0].List, a[1].Whole),
-            "flatten" => Flatten(a[0]),
-            "index" => a[0].List.Index().First(item => item.Item.IsSameAs(a[1])).Index,
-            "keys" => Value.ListOf(a[0].Object.Sorted.Select(e => evaluation.Symbols.ByMarks(e.Key))),
-            "length" => GetLength(a[0]),
-            "list" => Value.ListOf(a),
-            "map" => Value.MapOf(a.Chunk(2).Select(pair => (pair[0].String, pair[1]))),
-            "matchkeys" => Value.ListOf(a[0].List.Where((_, i) => Walked(a[2]).List.Exists(a[1].List[i].IsSameAs))),
-            "merge" => Operands.Merge(a),
-            "one" => a[0].List.SingleOrDefault(Value.Null),
-            "range" when a.Length == 1 => Range(0, a[0].Number, null),
-            "range" => Range(a[0].Number, a[1].Number, a.ElementAtOrDefault(2)?.Number),
-            "reverse" => Value.ListOf(Enumerable.Reverse(a[0].List)),
-            "setintersection" => a.Aggregate(
-                (one, other) => SetOf(one.List.IntersectBy(other.List.Select(Operands.Identity), Operands.Identity))
+            HclParser.SplatFunctionName => Value.CreateList(args[0].IsList || args[0].IsNull ? args[0].Items : [args[0]]),
+            "chunklist" => Value.CreateList(
+                args[0].AsList.Chunk(args[1].AsInt32 == 0 ? int.MaxValue : args[1].AsInt32).Select(Value.CreateList)
             ),
-            "setproduct" => GetCartesianProduct(a),
-            "setsubtract" => SetOf(a[0].List.ExceptBy(a[1].List.Select(Operands.Identity), Operands.Identity)),
-            "tolist" or "tomap" or "toset" or "tostring" or "tonumber" or "tobool" when a[0].IsNull || a[0].IsOpaque => a[0],
-            "setunion" or "toset" => SetOf(a.SelectMany(list => Walked(list).List)),
-            "slice" => Value.ListOf(a[0].List[a[1].Whole..a[2].Whole]),
-            "sort" => Value.ListOf(
-                a[0].List.Select(item => item with { Data = item.String }).OrderBy(item => item.String, StringComparer.Ordinal)
+            "coalescelist" => args.First(list => list.AsList.Count > 0),
+            "compact" => Value.CreateList(args[0].AsList.Where(item => item.Data is not (null or ""))),
+            "concat" => Value.CreateList(args.SelectMany(list => ChargeBudget(list).AsList)),
+            "contains" => args[0].AsList.Exists(args[1].HasSameData),
+            "distinct" => Value.CreateList(UnifyTypes(ChargeBudget(args[0]).AsList).DistinctBy(ValueOperations.GetEqualityKey)),
+            "element" when args[0].IsOpaque => evaluation.Symbols.GetUnknownMember(args[0], args[1].Text),
+            "element" => GetWrappedElement(args[0].AsList, args[1].AsInt32),
+            "flatten" => Flatten(args[0]),
+            "index" => args[0].AsList.Index().First(item => item.Item.HasSameData(args[1])).Index,
+            "keys" => Value.CreateList(
+                args[0].AsMap.SortedEntries.Select(e => evaluation.Symbols.InferUnknownFromPlaceholders(e.Key))
             ),
-            "tolist" => Value.ListOf(Unified(a[0].List)),
-            "tomap" => Value.MapOf(a[0].Object.Keys.Zip(Unified([.. a[0].Object.Values]))),
-            "transpose" => Transpose(a[0]),
-            "values" => Value.ListOf(a[0].Object.Sorted.Select(e => e.Value)),
-            "zipmap" => Value.MapOf(a[0].List.Select((key, i) => (key.String, a[1].List[i]))),
+            "length" => GetLength(args[0]),
+            "list" => Value.CreateList(args),
+            "map" => Value.CreateMap(args.Chunk(2).Select(pair => (pair[0].AsString, pair[1]))),
+            "matchkeys" => Value.CreateList(
+                args[0].AsList.Where((_, i) => ChargeBudget(args[2]).AsList.Exists(args[1].AsList[i].HasSameData))
+            ),
+            "merge" => ValueOperations.MergeObjects(args),
+            "one" => args[0].AsList.SingleOrDefault(Value.Null),
+            "range" when args.Length == 1 => CreateRange(0, args[0].AsNumber, null),
+            "range" => CreateRange(args[0].AsNumber, args[1].AsNumber, args.ElementAtOrDefault(2)?.AsNumber),
+            "reverse" => Value.CreateList(Enumerable.Reverse(args[0].AsList)),
+            "setintersection" => args.Aggregate(
+                (one, other) =>
+                    CreateSet(
+                        one.AsList.IntersectBy(
+                            other.AsList.Select(ValueOperations.GetEqualityKey),
+                            ValueOperations.GetEqualityKey
+                        )
+                    )
+            ),
+            "setproduct" => GetCartesianProduct(args),
+            "setsubtract" => CreateSet(
+                args[0].AsList.ExceptBy(args[1].AsList.Select(ValueOperations.GetEqualityKey), ValueOperations.GetEqualityKey)
+            ),
+            "tolist" or "tomap" or "toset" or "tostring" or "tonumber" or "tobool" when args[0].IsNull || args[0].IsOpaque =>
+                args[0],
+            "setunion" or "toset" => CreateSet(args.SelectMany(list => ChargeBudget(list).AsList)),
+            "slice" => Value.CreateList(args[0].AsList[args[1].AsInt32..args[2].AsInt32]),
+            "sort" => Value.CreateList(
+                args[0]
+                    .AsList.Select(item => item with { Data = item.AsString })
+                    .OrderBy(item => item.AsString, StringComparer.Ordinal)
+            ),
+            "tolist" => Value.CreateList(UnifyTypes(args[0].AsList)),
+            "tomap" => Value.CreateMap(args[0].AsMap.Keys.Zip(UnifyTypes([.. args[0].AsMap.Values]))),
+            "transpose" => Transpose(args[0]),
+            "values" => Value.CreateList(args[0].AsMap.SortedEntries.Select(e => e.Value)),
+            "zipmap" => Value.CreateMap(args[0].AsList.Select((key, i) => (key.AsString, args[1].AsList[i]))),
             _ => null,
         };
 
@@ -129,68 +156,77 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
         {
             { Text: { } text } => new StringInfo(text).LengthInTextElements,
             { IsList: true } => value.Items.Count,
-            _ => value.Object.Count,
+            _ => value.AsMap.Count,
         };
 
     private static Value Transpose(Value map)
     {
-        var pairs = map.Object.Sorted.SelectMany(e => e.Value.List, (e, item) => (e.Key, Item: item.String));
-        return Value.MapOf(pairs.GroupBy(pair => pair.Item, pair => pair.Key, (item, keys) => (item, Value.ListOf(keys))));
+        var pairs = map.AsMap.SortedEntries.SelectMany(e => e.Value.AsList, (e, item) => (e.Key, Item: item.AsString));
+        return Value.CreateMap(
+            pairs.GroupBy(pair => pair.Item, pair => pair.Key, (item, keys) => (item, Value.CreateList(keys)))
+        );
     }
 
     /// <summary>Flattens nested lists. The result is unknown if an item may itself be an unknown list.</summary>
     private Value Flatten(Value list)
     {
-        var flat = Operands.Flatten(Walked(list));
-        return flat.DependingOn(flat.Items.Find(item => item.IsOpaque && !evaluation.IsFilled(item))?.Unknown);
+        var flat = ValueOperations.Flatten(ChargeBudget(list));
+        return flat.WithUnknownReason(flat.Items.Find(item => item.IsOpaque && !evaluation.IsKnownToBeNonEmpty(item))?.Unknown);
     }
 
     private Value GetCartesianProduct(Value[] sets) =>
-        sets.Aggregate(Value.ListOf([Value.Null]), (rows, set) =>
-            Value.ListOf(rows.Items.SelectMany(_ => set.List, (row, item) => Walked(Value.ListOf(row.Items.Append(item)))))
+        sets.Aggregate(Value.CreateList([Value.Null]), (rows, set) =>
+            Value.CreateList(
+                rows.Items.SelectMany(_ => set.AsList, (row, item) => ChargeBudget(Value.CreateList(row.Items.Append(item))))
+            )
         );
 
-    private Value? OfTexts(string name, Value[] a) =>
+    private Value? InvokeStringFunction(string name, Value[] args) =>
         name switch
         {
-            Call.Interpolate => evaluation.Join("", a),
-            "abspath" or "pathexpand" or "tostring" => a[0].String,
-            "basename" => RootedPath.FileName(a[0].String.TrimEnd('/')),
-            "chomp" => a[0].String.TrimEnd('\r', '\n'),
-            "dirname" => RootedPath.Folder(a[0].String) is { Length: > 0 } folder ? folder : ".",
-            "endswith" => a[0].String.EndsWith(a[1].String, StringComparison.Ordinal),
-            "format" => Format(a),
-            "formatlist" => FormatList(a),
-            "indent" => evaluation.Replace(a[1].String, "\n", "\n" + new string(' ', checked((short)a[0].Whole))),
-            "join" => evaluation.Join(a[0].String, [.. a.Skip(1).SelectMany(list => list.List)]),
-            "lower" => a[0].String.ToLowerInvariant(),
-            "regex" => Matches(a).First(),
-            "regexall" => Value.ListOf(Matches(a)),
-            "replace" when a[1].String is ['/', .. var pattern, '/'] => Templates
-                .GoRegex.Prepare(pattern, a[0].String, evaluation.Budget)
-                .Replace(a[0].String, match =>
-                    Walked(Templates.GoRegex.Substitute(match, a[2].String, a[0].String, evaluation.Budget)).String
+            CallExpression.InterpolationOperator => evaluation.Join("", args),
+            "abspath" or "pathexpand" or "tostring" => args[0].AsString,
+            "basename" => RepositoryPath.GetFileName(args[0].AsString.TrimEnd('/')),
+            "chomp" => args[0].AsString.TrimEnd('\r', '\n'),
+            "dirname" => RepositoryPath.GetFolder(args[0].AsString) is { Length: > 0 } folder ? folder : ".",
+            "endswith" => args[0].AsString.EndsWith(args[1].AsString, StringComparison.Ordinal),
+            "format" => Format(args),
+            "formatlist" => FormatList(args),
+            "indent" => evaluation.Replace(args[1].AsString, "\n", "\n" + new string(' ', checked((short)args[0].AsInt32))),
+            "join" => evaluation.Join(args[0].AsString, [.. args.Skip(1).SelectMany(list => list.AsList)]),
+            "lower" => args[0].AsString.ToLowerInvariant(),
+            "regex" => FindRegexMatches(args).First(),
+            "regexall" => Value.CreateList(FindRegexMatches(args)),
+            "replace" when args[1].AsString is ['/', .. var pattern, '/'] => Templates
+                .GoRegex.ParseAndCharge(pattern, args[0].AsString, evaluation.Budget)
+                .Replace(args[0].AsString, match =>
+                    ChargeBudget(
+                        Templates.GoRegex.ExpandReplacement(match, args[2].AsString, args[0].AsString, evaluation.Budget)
+                    ).AsString
                 ),
-            "replace" => evaluation.Replace(a[0].String, a[1].String, a[2].String),
-            "split" => Value.ListOf(Split(a[1], a[0].String).Select(part => evaluation.Symbols.ByMarks(new(part, a[1].At)))),
-            "startswith" => a[0].String.StartsWith(a[1].String, StringComparison.Ordinal),
-            "strcontains" => a[0].String.Contains(a[1].String, StringComparison.Ordinal),
-            "strrev" => string.Concat(Characters(a[0]).Reverse()),
-            "substr" => GetSubstring(a[0], a[1].Whole, a[2].Whole),
-            "title" => WordStart().Replace(a[0].String, letter => letter.Value.ToUpperInvariant()),
-            "tobool" => a[0].Truth == true,
-            "trim" => a[1].String == "" ? a[0] : a[0].String.Trim([.. a[1].String]),
-            "trimprefix" => TrimPrefix(a[0].String, a[1].String),
-            "trimspace" => a[0].String.Trim(),
-            "trimsuffix" => TrimSuffix(a[0].String, a[1].String),
-            "upper" => a[0].String.ToUpperInvariant(),
+            "replace" => evaluation.Replace(args[0].AsString, args[1].AsString, args[2].AsString),
+            "split" => Value.CreateList(
+                Split(args[1], args[0].AsString)
+                    .Select(part => evaluation.Symbols.InferUnknownFromPlaceholders(new(part, args[1].At)))
+            ),
+            "startswith" => args[0].AsString.StartsWith(args[1].AsString, StringComparison.Ordinal),
+            "strcontains" => args[0].AsString.Contains(args[1].AsString, StringComparison.Ordinal),
+            "strrev" => string.Concat(SplitIntoCharacters(args[0]).Reverse()),
+            "substr" => GetSubstring(args[0], args[1].AsInt32, args[2].AsInt32),
+            "title" => GetWordStartRegex().Replace(args[0].AsString, letter => letter.Value.ToUpperInvariant()),
+            "tobool" => args[0].AsBoolean == true,
+            "trim" => args[1].AsString == "" ? args[0] : args[0].AsString.Trim([.. args[1].AsString]),
+            "trimprefix" => TrimPrefix(args[0].AsString, args[1].AsString),
+            "trimspace" => args[0].AsString.Trim(),
+            "trimsuffix" => TrimSuffix(args[0].AsString, args[1].AsString),
+            "upper" => args[0].AsString.ToUpperInvariant(),
             _ => (Value?)null,
         };
 
     /// <summary>Returns a substring. A negative offset counts from the end, and a negative length takes the rest.</summary>
     private static string GetSubstring(Value text, int offset, int length)
     {
-        var rest = offset < 0 ? Characters(text).TakeLast(-offset) : Characters(text).Skip(offset);
+        var rest = offset < 0 ? SplitIntoCharacters(text).TakeLast(-offset) : SplitIntoCharacters(text).Skip(offset);
         return string.Concat(rest.Take(length < 0 ? int.MaxValue : length));
     }
 
@@ -200,42 +236,47 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
     private static string TrimSuffix(string text, string suffix) =>
         text.EndsWith(suffix, StringComparison.Ordinal) ? text[..^suffix.Length] : text;
 
-    private static Value? OfNumbers(string name, Value[] args)
+    private static Value? InvokeNumericFunction(string name, Value[] args)
     {
         var result = name switch
         {
-            "abs" => Math.Abs(args[0].Number),
-            "ceil" => Math.Ceiling(args[0].Number),
-            "floor" => Math.Floor(args[0].Number),
-            "log" => Math.Log(args[0].Number) / Math.Log(args[1].Number),
-            "max" => args.Max(n => n.Number),
-            "min" => args.Min(n => n.Number),
-            "parseint" => Convert.ToInt64(args[0].String, args[1].Whole),
-            "pow" => Math.Pow(args[0].Number, args[1].Number),
-            "signum" => Math.Sign(args[0].Number),
-            "sum" => args[0].List.Select(n => n.Number).Aggregate((sum, n) => sum + n),
-            "tonumber" => args[0].Number,
+            "abs" => Math.Abs(args[0].AsNumber),
+            "ceil" => Math.Ceiling(args[0].AsNumber),
+            "floor" => Math.Floor(args[0].AsNumber),
+            "log" => Math.Log(args[0].AsNumber) / Math.Log(args[1].AsNumber),
+            "max" => args.Max(n => n.AsNumber),
+            "min" => args.Min(n => n.AsNumber),
+            "parseint" => Convert.ToInt64(args[0].AsString, args[1].AsInt32),
+            "pow" => Math.Pow(args[0].AsNumber, args[1].AsNumber),
+            "signum" => Math.Sign(args[0].AsNumber),
+            "sum" => args[0].AsList.Select(n => n.AsNumber).Aggregate((sum, n) => sum + n),
+            "tonumber" => args[0].AsNumber,
             _ => (double?)null,
         };
-        return result is { } number ? Operands.FromNumber(number) : null;
+        return result is { } number ? ValueOperations.FromNumber(number) : null;
     }
 
-    private static Value? OfEncodings(string name, Value[] a) =>
+    private static Value? InvokeEncodingFunction(string name, Value[] args) =>
         name switch
         {
-            "base64encode" or "base64decode" or "base64gzip" or "urlencode" when Symbols.HasMark(a[0].Text) => a[0],
-            "base64decode" => Encoding.UTF8.GetString(Convert.FromBase64String(a[0].String)),
-            "base64encode" => Convert.ToBase64String(Encoding.UTF8.GetBytes(a[0].String)),
-            "cidrhost" => Networks.Host(a[0].String, a[1].Whole),
-            "cidrsubnet" => Networks.Subnet(a[0].String, a[1].Whole, a[2].Whole),
-            "cidrsubnets" => Value.ListOf(Networks.Subnets(a[0].String, a.Skip(1).Select(bits => bits.Whole))),
-            "csvdecode" => DecodeCsv(a[0].String),
-            "jsonencode" => new(Templates.GoText.ToJson(a[0])) { Encoded = a[0] },
-            "md5" or "sha1" or "sha256" or "sha512" => Convert.ToHexStringLower(
-                CryptographicOperations.HashData(new(name.ToUpperInvariant()), Encoding.UTF8.GetBytes(a[0].String))
+            "base64encode"
+            or "base64decode"
+            or "base64gzip"
+            or "urlencode" when SymbolicValueTable.ContainsPlaceholder(args[0].Text) => args[0],
+            "base64decode" => Encoding.UTF8.GetString(Convert.FromBase64String(args[0].AsString)),
+            "base64encode" => Convert.ToBase64String(Encoding.UTF8.GetBytes(args[0].AsString)),
+            "cidrhost" => CidrCalculator.GetHostAddress(args[0].AsString, args[1].AsInt32),
+            "cidrsubnet" => CidrCalculator.GetSubnet(args[0].AsString, args[1].AsInt32, args[2].AsInt32),
+            "cidrsubnets" => Value.CreateList(
+                CidrCalculator.GetConsecutiveSubnets(args[0].AsString, args.Skip(1).Select(bits => bits.AsInt32))
             ),
-            "urlencode" => Uri.EscapeDataString(a[0].String).Replace("%20", "+", StringComparison.Ordinal),
-            "yamlencode" => new(Templates.GoText.ToYaml(a[0]).Data) { Encoded = a[0] },
+            "csvdecode" => DecodeCsv(args[0].AsString),
+            "jsonencode" => new(Templates.GoFormatter.ToJson(args[0])) { SerializedFrom = args[0] },
+            "md5" or "sha1" or "sha256" or "sha512" => Convert.ToHexStringLower(
+                CryptographicOperations.HashData(new(name.ToUpperInvariant()), Encoding.UTF8.GetBytes(args[0].AsString))
+            ),
+            "urlencode" => Uri.EscapeDataString(args[0].AsString).Replace("%20", "+", StringComparison.Ordinal),
+            "yamlencode" => new(Templates.GoFormatter.ToYaml(args[0]).Data) { SerializedFrom = args[0] },
             _ => (Value?)null,
         };
 
@@ -250,30 +291,31 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
         }
 
         var columns = header.Split(',');
-        return Value.ListOf(rows.Select(row => Value.MapOf(columns.Zip(Value.ListOf(row.Split(',')).Items))));
+        return Value.CreateList(rows.Select(row => Value.CreateMap(columns.Zip(Value.CreateList(row.Split(',')).Items))));
     }
 
-    private static IEnumerable<string> Characters(Value text) => text.String.EnumerateRunes().Select(rune => rune.ToString());
+    private static IEnumerable<string> SplitIntoCharacters(Value text) =>
+        text.AsString.EnumerateRunes().Select(rune => rune.ToString());
 
-    private static Value Range(double from, double to, double? stated)
+    private static Value CreateRange(double from, double to, double? explicitStep)
     {
-        var step = stated ?? (to < from ? -1 : 1);
+        var step = explicitStep ?? (to < from ? -1 : 1);
         var count = Math.Ceiling((to - from) / step);
-        return count <= MaxRange
-            ? Value.ListOf(Enumerable.Range(0, (int)count).Select(i => Operands.FromNumber(from + (i * step))))
-            : throw Operands.Wanted($"a range of at most {MaxRange} numbers");
+        return count <= MaxRangeLength
+            ? Value.CreateList(Enumerable.Range(0, (int)count).Select(i => ValueOperations.FromNumber(from + (i * step))))
+            : throw ValueOperations.CreateTypeError($"a range of at most {MaxRangeLength} numbers");
     }
 
     private IEnumerable<string> Split(Value text, string separator)
     {
-        evaluation.Budget.SpendOnSplit(text.String, separator);
-        return separator == "" ? Characters(text) : text.String.Split(separator);
+        evaluation.Budget.SpendOnSplit(text.AsString, separator);
+        return separator == "" ? SplitIntoCharacters(text) : text.AsString.Split(separator);
     }
 
-    private IEnumerable<Value> Matches(Value[] args)
+    private IEnumerable<Value> FindRegexMatches(Value[] args)
     {
-        var regex = Templates.GoRegex.Prepare(args[0].String, args[1].String, evaluation.Budget);
-        return Templates.GoRegex.Matches(regex, args[1].String, evaluation.Budget).Select(ConvertMatch);
+        var regex = Templates.GoRegex.ParseAndCharge(args[0].AsString, args[1].AsString, evaluation.Budget);
+        return Templates.GoRegex.FindMatches(regex, args[1].AsString, evaluation.Budget).Select(ConvertMatch);
     }
 
     /// <summary>Converts a match to its text, to a list of its unnamed groups, or to a map of its named groups.</summary>
@@ -281,7 +323,10 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
     {
         var groups = match
             .Groups.Values.Select(group =>
-                (group.Name, Text: evaluation.Symbols.ByMarks(Walked(group.Success ? group.Value : null)))
+                (
+                    group.Name,
+                    Text: evaluation.Symbols.InferUnknownFromPlaceholders(ChargeBudget(group.Success ? group.Value : null))
+                )
             )
             .ToArray();
         if (groups is [var wholeMatch])
@@ -289,13 +334,13 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
             return wholeMatch.Text;
         }
 
-        return groups[1].Name == "1" ? Value.ListOf(groups[1..].Select(group => group.Text)) : Value.MapOf(groups[1..]);
+        return groups[1].Name == "1" ? Value.CreateList(groups[1..].Select(group => group.Text)) : Value.CreateMap(groups[1..]);
     }
 
     private Value FormatList(Value[] args)
     {
         var count = Array.Find(args, arg => arg.IsList)?.Items.Count ?? 1;
-        return Value.ListOf(
+        return Value.CreateList(
             Enumerable.Range(0, count).Select(i => Format([.. args.Select(arg => arg.IsList ? arg.Items[i] : arg)]))
         );
     }
@@ -303,7 +348,7 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
     private Value Format(Value[] args)
     {
         var nextArgument = 1;
-        return evaluation.Symbols.ByMarks(Verb().Replace(args[0].String, ExpandVerb));
+        return evaluation.Symbols.InferUnknownFromPlaceholders(GetFormatVerbRegex().Replace(args[0].AsString, ExpandVerb));
 
         string ExpandVerb(Match match)
         {
@@ -313,7 +358,7 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
             }
 
             var verb = match.Value[^1];
-            return verb == '%' ? "%" : FormatValue(Walked(args[nextArgument++]), verb, match.Groups["flags"].Value);
+            return verb == '%' ? "%" : FormatValue(ChargeBudget(args[nextArgument++]), verb, match.Groups["flags"].Value);
         }
     }
 
@@ -321,26 +366,26 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
     {
         if (value.IsOpaque)
         {
-            return value.String;
+            return value.AsString;
         }
 
         if (verb == 'v' && (flags == "#" || value.Text is null))
         {
-            return Templates.GoText.ToJson(value);
+            return Templates.GoFormatter.ToJson(value);
         }
 
         var operand = verb switch
         {
-            's' or 'q' or 'v' or 't' => (Value)value.String,
-            'f' or 'e' or 'g' => (Value)value.Number,
-            _ => Operands.FromNumber(value.Number),
+            's' or 'q' or 'v' or 't' => (Value)value.AsString,
+            'f' or 'e' or 'g' => (Value)value.AsNumber,
+            _ => ValueOperations.FromNumber(value.AsNumber),
         };
-        return Templates.GoText.Format($"%{flags}{(verb == 't' ? 's' : verb)}", [operand], evaluation.Budget);
+        return Templates.GoFormatter.Format($"%{flags}{(verb == 't' ? 's' : verb)}", [operand], evaluation.Budget);
     }
 
     [GeneratedRegex(@"%(?<flags>[-+# 0-9.]*)(\[(?<index>\d+)\])?[a-zA-Z%]")]
-    private static partial Regex Verb();
+    private static partial Regex GetFormatVerbRegex();
 
     [GeneratedRegex(@"\b\p{Ll}")]
-    private static partial Regex WordStart();
+    private static partial Regex GetWordStartRegex();
 }

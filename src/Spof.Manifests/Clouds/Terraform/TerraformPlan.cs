@@ -11,17 +11,17 @@ namespace Spof.Manifests.Clouds.Terraform;
 /// </summary>
 internal sealed partial class TerraformPlan(CloudDeployment deployment, string path)
 {
-    private readonly Value _plan = YamlConversion.Plain.ToValue(deployment.Document(path));
-    private readonly Evaluation _evaluation = deployment.Evaluation;
-    private readonly HashSet<string> _keys = [];
+    private readonly Value _plan = YamlValueConverter.Default.ToValue(deployment.ReadDocument(path));
+    private readonly EvaluationContext _evaluation = deployment.Evaluation;
+    private readonly HashSet<string> _plannedResourceKeys = [];
 
-    public Value Variables => Value.MapOf(_plan["variables"].Entries.Select(e => (e.Key, e.Value["value"])));
+    public Value Variables => Value.CreateMap(_plan["variables"].Entries.Select(e => (e.Key, e.Value["value"])));
 
     /// <summary>Gets the variables of the plan whose values differ from their defaults.</summary>
-    public Value GivenVariables =>
-        Value.MapOf(
+    public Value NonDefaultVariables =>
+        Value.CreateMap(
             Variables
-                .Entries.Where(e => !e.Value.IsSameAs(ModuleAt([])["variables"][e.Key]["default"]))
+                .Entries.Where(e => !e.Value.HasSameData(GetModuleConfiguration([])["variables"][e.Key]["default"]))
                 .Select(e => (e.Key, e.Value))
         );
 
@@ -33,12 +33,12 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     /// Reports a gap if the configuration recorded in the plan contains something that the source no longer does.
     /// </summary>
     /// <param name="source">The root module.</param>
-    /// <param name="open">A function that returns the module in a folder, or null if there is none.</param>
-    public void CheckConfiguration(HclBlock source, Func<string, HclBlock?> open) =>
-        CheckModule(ModuleAt([]), source, deployment.Root.Name, open);
+    /// <param name="openModule">A function that returns the module in a folder, or null if there is none.</param>
+    public void CheckConfiguration(HclBlock source, Func<string, HclBlock?> openModule) =>
+        CheckModule(GetModuleConfiguration([]), source, deployment.Root.Name, openModule);
 
-    public void Reject(SourcePosition? at, string fault) =>
-        _evaluation.AddGap(at, $"the plan '{path}' {fault}; create the plan again, or remove it", GapKind.Error);
+    public void ReportStalePlan(SourcePosition? at, string problem) =>
+        _evaluation.AddGap(at, $"the plan '{path}' {problem}; create the plan again, or remove it", GapKind.Error);
 
     /// <summary>Replaces the deployment's resources with those of the plan.</summary>
     /// <returns>The replaced resources, which were evaluated from the source.</returns>
@@ -46,24 +46,24 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     {
         var sourceResources = deployment.Resources.ToLookup(r => r.Key);
         var planned = _plan["resource_changes"].Items.FindAll(r => r["mode"].Text == "managed" && r["change"]["after"].IsObject);
-        _keys.UnionWith(planned.Select(r => KeyOf(r["address"].String)));
+        _plannedResourceKeys.UnionWith(planned.Select(r => GetResourceKey(r["address"].AsString)));
         _evaluation.Gaps.RemoveWhere(gap => gap.Deploys is not null);
-        CheckAge(planned.ToLookup(r => KeyOf(r["address"].String), r => r["change"]["after"]));
+        CheckPlanMatchesSource(planned.ToLookup(r => GetResourceKey(r["address"].AsString), r => r["change"]["after"]));
         deployment.Resources.Clear();
         foreach (var resource in planned)
         {
-            var source = sourceResources[KeyOf(resource["address"].String)].FirstOrDefault();
-            deployment.Add(CreateResource(resource, source));
+            var source = sourceResources[GetResourceKey(resource["address"].AsString)].FirstOrDefault();
+            deployment.AddResource(CreateResource(resource, source));
         }
 
         return [.. sourceResources.SelectMany(group => group)];
     }
 
     [GeneratedRegex("""module\.([\w-]+)(\[("[^"]*"|\d+)\])?""")]
-    private static partial Regex ModuleStep();
+    private static partial Regex GetModuleSegmentRegex();
 
     [GeneratedRegex(@"\[[^\[]*\]$")]
-    private static partial Regex Instance();
+    private static partial Regex GetInstanceIndexRegex();
 
     /// <summary>
     /// Matches the attributes that affect redundancy. For others, such as the size of a grown disk, a provider may keep the
@@ -72,13 +72,13 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     [GeneratedRegex(
         "(^|_)(count|capacity|instances|num|replicas|az|zone|failover|mode|availability|replication|sku)(_|$)|^(min|desired|target)_size$"
     )]
-    private static partial Regex OfRedundancy();
+    private static partial Regex GetRedundancyAttributeRegex();
 
-    private static bool Differs(Value planned, Value source)
+    private static bool HasDifferentRedundancy(Value planned, Value source)
     {
         if (planned.Items is [var plannedBlock])
         {
-            return source is { Unknown: null, Items: [var sourceBlock] } && Differs(plannedBlock, sourceBlock);
+            return source is { Unknown: null, Items: [var sourceBlock] } && HasDifferentRedundancy(plannedBlock, sourceBlock);
         }
 
         return planned.Entries.Any(e => IsAttributeDifferent(e.Key, e.Value, source));
@@ -88,11 +88,11 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     {
         if (planned.Text is not { } plannedText)
         {
-            return Differs(planned, MemberOf(sourceBlock, name));
+            return HasDifferentRedundancy(planned, GetMember(sourceBlock, name));
         }
 
-        return OfRedundancy().IsMatch(name)
-            && MemberOf(sourceBlock, name) is { Unknown: null, Text: { } sourceText }
+        return GetRedundancyAttributeRegex().IsMatch(name)
+            && GetMember(sourceBlock, name) is { Unknown: null, Text: { } sourceText }
             && !sourceText.Equals(plannedText, StringComparison.OrdinalIgnoreCase);
     }
 
@@ -100,7 +100,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     /// Returns the first argument or nested block of the plan that was removed from the source, or that affects redundancy and
     /// now has a different constant value. Returns null if there is none.
     /// </summary>
-    private static string? Outdated(Value expressions, HclBlock block) =>
+    private static string? FindOutdatedArgument(Value expressions, HclBlock block) =>
         expressions
             .Entries.Where(e => !e.Value.IsNull)
             .Select(e => FindOutdatedName(e.Key, e.Value, block))
@@ -111,14 +111,14 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         if (block.Attributes.ContainsKey(name))
         {
             var hasChanged =
-                OfRedundancy().IsMatch(name)
-                && block.Constant(name) is { } current
+                GetRedundancyAttributeRegex().IsMatch(name)
+                && block.GetConstantText(name) is { } current
                 && expression["constant_value"].Text is { } planned
                 && current != planned;
             return hasChanged ? name : null;
         }
 
-        var nestedBlocks = block.Blocks.FindAll(nested => nested.MadeType == name);
+        var nestedBlocks = block.Blocks.FindAll(nested => nested.EffectiveType == name);
         if (nestedBlocks.Exists(nested => nested.Type == "dynamic"))
         {
             return null;
@@ -129,91 +129,96 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             return name;
         }
 
-        return expression.Items.Zip(nestedBlocks, Outdated).FirstOrDefault(outdated => outdated is not null);
+        return expression.Items.Zip(nestedBlocks, FindOutdatedArgument).FirstOrDefault(outdated => outdated is not null);
     }
 
-    private static Value ItemOf(Value list, int index) => list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
+    private static Value GetItem(Value list, int index) =>
+        list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
 
-    private static Value MemberOf(Value block, string key) => (block.Data as LazyObject)?[key] ?? block[key];
+    private static Value GetMember(Value block, string key) => (block.Data as LazyObject)?[key] ?? block[key];
 
-    private string KeyOf(string address) => $"{deployment.Root.Name} {address}";
+    private string GetResourceKey(string address) => $"{deployment.Root.Name} {address}";
 
-    private Value ModuleAt(Match[] steps) =>
-        steps.Aggregate(_plan["configuration"]["root_module"], (module, step) =>
-            module["module_calls"][step.Groups[1].Value]["module"]
+    private Value GetModuleConfiguration(Match[] modulePath) =>
+        modulePath.Aggregate(_plan["configuration"]["root_module"], (module, segment) =>
+            module["module_calls"][segment.Groups[1].Value]["module"]
         );
 
     private CloudResource CreateResource(Value planned, CloudResource? source)
     {
-        var (address, change) = (planned["address"].String, planned["change"]);
-        var modulePath = ModuleStep().Matches(planned["module_address"].Text ?? "").ToArray();
+        var (address, change) = (planned["address"].AsString, planned["change"]);
+        var modulePath = GetModuleSegmentRegex().Matches(planned["module_address"].Text ?? "").ToArray();
         var localAddress = $"{planned["type"].Text}.{planned["name"].Text}";
-        var configuration = ModuleAt(modulePath)["resources"].Items.Find(r => r["address"].Text == localAddress) ?? Value.Null;
-        var properties = Complete(
+        var configuration = GetModuleConfiguration(modulePath)["resources"].Items.Find(r => r["address"].Text == localAddress)
+            ?? Value.Null;
+        var properties = FillUnknownValues(
             HideSensitive(change["after"], change["after_sensitive"]),
             change["after_unknown"],
             source?.Properties ?? Value.Null,
             configuration["expressions"],
-            expression => Referred(expression, modulePath, planned["index"])
+            expression => ResolveReferences(expression, modulePath, planned["index"])
         );
         var provider = _plan["configuration"]["provider_config"][configuration["provider_config_key"].Text ?? ""];
         var region = provider.Find("expressions.region.constant_value");
         return new(
-            KeyOf(address),
+            GetResourceKey(address),
             "tf:" + address,
-            planned["type"].String,
-            source?.Label ?? planned["name"].String,
+            planned["type"].AsString,
+            source?.Label ?? planned["name"].AsString,
             source?.At ?? planned.At!,
             properties
         )
         {
-            Region = source?.Region ?? (() => region),
+            GetRegion = source?.GetRegion ?? (() => region),
         };
     }
 
     /// <summary>Reports a stale or partial plan, which would cause a different system than the source to be analyzed.</summary>
-    private void CheckAge(ILookup<string, Value> planned)
+    private void CheckPlanMatchesSource(ILookup<string, Value> planned)
     {
-        var plannedBlocks = planned.Select(group => Instance().Replace(group.Key, "")).ToHashSet();
+        var plannedBlocks = planned.Select(group => GetInstanceIndexRegex().Replace(group.Key, "")).ToHashSet();
         var changed = deployment
             .Resources.Where(r =>
-                r is { IsAsWritten: true, Existence: null } && Catalogue.ResourceCatalogue.Rows.ContainsKey(r.Type)
+                r is { MustMatchPlan: true, ExistenceUncertainty: null }
+                && Catalogue.ResourceCatalog.EntriesByType.ContainsKey(r.Type)
             )
             .FirstOrDefault(r =>
-                !plannedBlocks.Contains(Instance().Replace(r.Key, ""))
-                || planned[r.Key].Any(after => Differs(after, r.Properties))
+                !plannedBlocks.Contains(GetInstanceIndexRegex().Replace(r.Key, ""))
+                || planned[r.Key].Any(after => HasDifferentRedundancy(after, r.Properties))
             );
         if (changed is not null)
         {
-            Reject(changed.At, "does not match the source of this resource");
+            ReportStalePlan(changed.At, "does not match the source of this resource");
         }
     }
 
-    private void CheckModule(Value configured, HclBlock source, string folder, Func<string, HclBlock?> open)
+    private void CheckModule(Value configured, HclBlock source, string folder, Func<string, HclBlock?> openModule)
     {
         var parts = configured["resources"]
-            .Items.Where(r => r["mode"].Text == "managed" && Catalogue.ResourceCatalogue.Rows.ContainsKey(r["type"].String))
+            .Items.Where(r =>
+                r["mode"].Text == "managed" && Catalogue.ResourceCatalog.EntriesByType.ContainsKey(r["type"].AsString)
+            )
             .Select(r => (Address: $"resource.{r["address"].Text}", Part: r))
             .Concat(configured["module_calls"].Entries.Select(call => ($"module.{call.Key}", call.Value)));
         var blocks = source.Blocks.ToLookup(block => string.Join('.', block.Labels.Prepend(block.Type)));
         foreach (var (address, part) in parts)
         {
             var block = blocks[address].FirstOrDefault();
-            var expressions = Operands.Merge([
-                part["expressions"].Or(new ValueMap()),
-                Value.MapOf(("count", part["count_expression"]), ("for_each", part["for_each_expression"])),
+            var expressions = ValueOperations.MergeObjects([
+                part["expressions"].DefaultIfNull(new ValueMap()),
+                Value.CreateMap(("count", part["count_expression"]), ("for_each", part["for_each_expression"])),
             ]);
-            if ((block is null ? address : Outdated(expressions, block)) is { } name)
+            if ((block is null ? address : FindOutdatedArgument(expressions, block)) is { } name)
             {
-                Reject(block?.At ?? part.At, $"contains '{name}', which no longer matches the source");
+                ReportStalePlan(block?.At ?? part.At, $"contains '{name}', which no longer matches the source");
             }
             else if (
-                block!.Constant("source") is ['.', ..] relative
-                && RootedPath.Resolve(folder, relative) is { } inner
-                && open(inner) is { } called
+                block!.GetConstantText("source") is ['.', ..] relative
+                && RepositoryPath.Resolve(folder, relative) is { } inner
+                && openModule(inner) is { } called
             )
             {
-                CheckModule(part["module"], called, inner, open);
+                CheckModule(part["module"], called, inner, openModule);
             }
         }
     }
@@ -221,10 +226,10 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     private Value HideSensitive(Value values, Value marks) =>
         (values.Data, marks.Data) switch
         {
-            (_, true) => _evaluation.Secrets.Hide(values),
+            (_, true) => _evaluation.Secrets.Mask(values),
             (ValueMap map, ValueMap) => values with
             {
-                Data = Value.MapOf(map.Select(e => (e.Key, HideSensitive(e.Value, marks[e.Key])))).Data,
+                Data = Value.CreateMap(map.Select(e => (e.Key, HideSensitive(e.Value, marks[e.Key])))).Data,
             },
             (List<Value> items, List<Value> each) => values with
             {
@@ -239,7 +244,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     /// <param name="source">The matching value evaluated from the source.</param>
     /// <param name="expression">The matching expression in the plan's configuration.</param>
     /// <param name="findReferences">A function that returns the resources that an expression refers to.</param>
-    private Value Complete(
+    private Value FillUnknownValues(
         Value planned,
         Value unknownFlags,
         Value source,
@@ -255,27 +260,41 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         var data = planned.Data switch
         {
             List<Value> items => items.Select(FillItem).ToList(),
-            ValueMap map => Value.MapOf(map.Keys.Union(unknownFlags.Entries.Keys).Select(key => (key, FillAttribute(key)))).Data,
+            ValueMap map => Value
+                .CreateMap(map.Keys.Union(unknownFlags.Entries.Keys).Select(key => (key, FillAttribute(key))))
+                .Data,
             "" => null,
             var scalar => scalar,
         };
         return new(data, source.At ?? planned.At);
 
         Value FillItem(Value item, int index) =>
-            Complete(item, ItemOf(unknownFlags, index), ItemOf(source, index), ItemOf(expression, index), findReferences);
+            FillUnknownValues(
+                item,
+                GetItem(unknownFlags, index),
+                GetItem(source, index),
+                GetItem(expression, index),
+                findReferences
+            );
 
         Value FillAttribute(string key)
         {
             var attributeExpression = expression["references"].IsList ? expression : expression[key];
-            return Complete(planned[key], unknownFlags[key], MemberOf(source, key), attributeExpression, findReferences);
+            return FillUnknownValues(
+                planned[key],
+                unknownFlags[key],
+                GetMember(source, key),
+                attributeExpression,
+                findReferences
+            );
         }
     }
 
     private Value ResolveUnknownValue(Value source, Value expression, Func<Value, List<Value>> findReferences)
     {
         var refersToPlannedResource = _evaluation
-            .Symbols.In(Operands.Identity(_evaluation.Budget.Walk(source)))
-            .Any(symbol => _keys.Contains(symbol.Resource ?? ""));
+            .Symbols.FindSymbols(ValueOperations.GetEqualityKey(_evaluation.Budget.SpendOnTraversal(source)))
+            .Any(symbol => _plannedResourceKeys.Contains(symbol.ResourceKey ?? ""));
         if (refersToPlannedResource || expression["references"].IsNull)
         {
             return source;
@@ -283,9 +302,12 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
 
         return findReferences(expression) switch
         {
-            [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not contain it"),
+            [] => _evaluation.Symbols.GetOrCreateUnknown(
+                $"{expression.At}:{expression.At?.Column}",
+                "the plan does not contain it"
+            ),
             [var only] => only,
-            var several => Value.ListOf(several),
+            var several => Value.CreateList(several),
         };
     }
 
@@ -293,27 +315,33 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     /// Returns the resources that an expression refers to, following variables and outputs. A plan repeats each reference without
     /// its last segment, and does not contain locals.
     /// </summary>
-    private List<Value> Referred(Value expression, Match[] modulePath, Value instanceIndex)
+    private List<Value> ResolveReferences(Value expression, Match[] modulePath, Value instanceIndex)
     {
-        var names = expression["references"].Items.ConvertAll(name => name.String);
-        var keyPrefix = KeyOf(string.Concat(modulePath.Select(segment => segment.Value + ".")));
+        var names = expression["references"].Items.ConvertAll(name => name.AsString);
+        var keyPrefix = GetResourceKey(string.Concat(modulePath.Select(segment => segment.Value + ".")));
         var mostSpecificNames = names.Where(name =>
             !names.Exists(other => other.StartsWith(name + "[", StringComparison.Ordinal))
         );
-        return _evaluation.Nested(() => Value.ListOf(mostSpecificNames.SelectMany(ResolveName))).Items;
+        return _evaluation.EvaluateWithDepthLimit(() => Value.CreateList(mostSpecificNames.SelectMany(ResolveName))).Items;
 
         IEnumerable<Value> ResolveName(string name)
         {
             switch (name.Split('.'))
             {
                 case ["var", var variable] when modulePath is [.. var callerPath, var module]:
-                    var argument = ModuleAt(callerPath)["module_calls"][module.Groups[1].Value]["expressions"][variable];
-                    return Referred(argument, callerPath, Value.Null);
+                    var argument = GetModuleConfiguration(callerPath)["module_calls"][module.Groups[1].Value]["expressions"][
+                        variable
+                    ];
+                    return ResolveReferences(argument, callerPath, Value.Null);
                 case ["module", _, var output]:
-                    Match[] childPath = [.. modulePath, ModuleStep().Match(name)];
-                    return Referred(ModuleAt(childPath)["outputs"][output]["expression"], childPath, Value.Null);
+                    Match[] childPath = [.. modulePath, GetModuleSegmentRegex().Match(name)];
+                    return ResolveReferences(
+                        GetModuleConfiguration(childPath)["outputs"][output]["expression"],
+                        childPath,
+                        Value.Null
+                    );
                 case [_, _]:
-                    return FindInstanceKeys(keyPrefix + name).Select(key => _evaluation.Symbols.Reference(key, "id"));
+                    return FindInstanceKeys(keyPrefix + name).Select(key => _evaluation.Symbols.GetResourceAttribute(key, "id"));
                 default:
                     return [];
             }
@@ -321,21 +349,21 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
 
         IEnumerable<string> FindInstanceKeys(string key)
         {
-            if (_keys.Contains(key))
+            if (_plannedResourceKeys.Contains(key))
             {
                 return [key];
             }
 
             if (names.Contains("count.index") || names.Contains("each.key"))
             {
-                var keyWithSameIndex = $"{key}[{Templates.GoText.ToJson(instanceIndex)}]";
-                if (_keys.Contains(keyWithSameIndex))
+                var keyWithSameIndex = $"{key}[{Templates.GoFormatter.ToJson(instanceIndex)}]";
+                if (_plannedResourceKeys.Contains(keyWithSameIndex))
                 {
                     return [keyWithSameIndex];
                 }
             }
 
-            return _keys.Where(candidate => candidate.StartsWith(key + "[", StringComparison.Ordinal));
+            return _plannedResourceKeys.Where(candidate => candidate.StartsWith(key + "[", StringComparison.Ordinal));
         }
     }
 }

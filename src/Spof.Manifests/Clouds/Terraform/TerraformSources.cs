@@ -9,19 +9,22 @@ namespace Spof.Manifests.Clouds.Terraform;
 /// <summary>Parses and caches the Terraform modules, and determines the root modules and their variables.</summary>
 internal sealed class TerraformSources
 {
-    private const string Format = "Terraform";
-    private static readonly string[] Endings = [".tf", ".tofu", ".tf.json", ".tofu.json"];
+    private const string FormatName = "Terraform";
+    private static readonly string[] SourceFileExtensions = [".tf", ".tofu", ".tf.json", ".tofu.json"];
 
-    private readonly ManifestReading _reading;
-    private readonly Dictionary<string, ModuleSource> _modules;
-    private readonly List<string> _plans;
+    private readonly ManifestScanContext _reading;
+    private readonly Dictionary<string, ParsedModule> _modulesByFolder;
+    private readonly List<string> _planPaths;
     private readonly Dictionary<(string, string), string?> _workspaces = [];
 
-    public TerraformSources(IReadOnlyList<ManifestFile> files, ManifestReading reading)
+    public TerraformSources(IReadOnlyList<ManifestFile> files, ManifestScanContext reading)
     {
         _reading = reading;
-        _modules = files.Where(f => IsSource(f.Path)).GroupBy(f => f.Folder).ToDictionary(folder => folder.Key, Parse);
-        _plans = [.. files.Select(f => f.Path).Where(path => !IsSource(path))];
+        _modulesByFolder = files
+            .Where(f => IsSourceFile(f.Path))
+            .GroupBy(f => f.Folder)
+            .ToDictionary(folder => folder.Key, Parse);
+        _planPaths = [.. files.Select(f => f.Path).Where(path => !IsSourceFile(path))];
     }
 
     /// <summary>
@@ -29,42 +32,46 @@ internal sealed class TerraformSources
     /// </summary>
     public HclBlock? FindModel(string source) =>
         _reading.Models.TerraformModules.FirstOrDefault(model => model.Matches(source))?.Body
-        ?? PublicModules.OfTerraform(source);
+        ?? PublicModuleCatalog.FindTerraformModule(source);
 
-    public static bool IsSource(string path) => Array.Exists(Endings, ending => path.EndsWith(ending, StringComparison.Ordinal));
+    public static bool IsSourceFile(string path) =>
+        Array.Exists(SourceFileExtensions, ending => path.EndsWith(ending, StringComparison.Ordinal));
 
     /// <summary>Returns the workspace, assumed to be named after the variant. Null for the default set or a plan.</summary>
-    public string? WorkspaceOf(CloudDeployment deployment) =>
-        deployment.Parameters is { Variant: { } variant } set && !set.Paths.Any(_plans.Contains)
-            ? Workspace(deployment.Root.Name, variant) ?? variant
+    public string? GetWorkspaceName(CloudDeployment deployment) =>
+        deployment.Parameters is { Variant: { } variant } set && !set.Paths.Any(_planPaths.Contains)
+            ? FindWorkspaceName(deployment.Root.Name, variant) ?? variant
             : null;
 
     /// <summary>Returns the blocks of the module in a folder, or null if there is none. Reports its syntax errors.</summary>
-    public HclBlock? Open(string folder, Evaluation evaluation)
+    public HclBlock? OpenModule(string folder, EvaluationContext evaluation)
     {
-        var module = _modules.GetValueOrDefault(folder);
-        module?.Errors.ForEach(error => evaluation.AddGap(error.At, error.Message, GapKind.Error));
+        var module = _modulesByFolder.GetValueOrDefault(folder);
+        module?.Errors.ForEach(error => evaluation.AddGap(error.Position, error.Message, GapKind.Error));
         return module?.Body;
     }
 
     /// <summary>Returns the root modules, followed by the plans that belong to none of them.</summary>
-    public IEnumerable<CloudRoot> Roots()
+    public IEnumerable<CloudRootModule> FindRoots()
     {
         var rootFolders = FindRootFolders();
         var variableFiles = _reading
-            .Files.Paths.Where(p => IsVariables(p) && !(IsAutomatic(p) && _modules.ContainsKey(RootedPath.Folder(p))))
+            .Files.Paths.Where(p =>
+                IsVariableFile(p) && !(IsAutoLoadedVariableFile(p) && _modulesByFolder.ContainsKey(RepositoryPath.GetFolder(p)))
+            )
             .ToList();
         foreach (var folder in rootFolders)
         {
             yield return CreateRoot(folder, rootFolders, variableFiles);
         }
 
-        var standalonePlans = _plans.Where(path =>
-            !rootFolders.Contains(RootedPath.Folder(path)) && _reading.Stated.Modules.All(m => m.Plan != path)
+        var standalonePlans = _planPaths.Where(path =>
+            !rootFolders.Contains(RepositoryPath.GetFolder(path))
+            && _reading.ConfiguredDeployments.Modules.All(m => m.Plan != path)
         );
         foreach (var plan in standalonePlans)
         {
-            yield return new(TargetKind.Terraform, Format, plan, Path.ChangeExtension(plan, null), deployment =>
+            yield return new(TargetKind.Terraform, FormatName, plan, Path.ChangeExtension(plan, null), deployment =>
                 Evaluate(deployment, plan)
             );
         }
@@ -76,53 +83,62 @@ internal sealed class TerraformSources
     /// </summary>
     private List<string> FindRootFolders()
     {
-        var callersByFolder = _modules
+        var callersByFolder = _modulesByFolder
             .SelectMany(
-                module => module.Value.Body.All("module"),
-                (module, call) => (Caller: module.Key, Callee: RootedPath.Resolve(module.Key, call.Constant("source") ?? "/"))
+                module => module.Value.Body.GetBlocks("module"),
+                (module, call) =>
+                    (Caller: module.Key, Callee: RepositoryPath.Resolve(module.Key, call.GetConstantText("source") ?? "/"))
             )
             .ToLookup(call => call.Callee, call => call.Caller);
-        var topLevelFolders = _modules.Keys.Where(IsTopLevel).ToList();
-        var hasTerragrunt = _reading.Files.Paths.Any(path => RootedPath.FileName(path) == "terragrunt.hcl");
-        var userFolders = _reading.Stated.Modules.Select(module => NormalizeFolder(module.Folder));
-        return [.. topLevelFolders.Where(folder => IsConfigured(folder) || !IsLibrary(folder)).Union(userFolders)];
+        var topLevelFolders = _modulesByFolder.Keys.Where(IsTopLevel).ToList();
+        var hasTerragrunt = _reading.Files.Paths.Any(path => RepositoryPath.GetFileName(path) == "terragrunt.hcl");
+        var userFolders = _reading.ConfiguredDeployments.Modules.Select(module => NormalizeFolder(module.Folder));
+        return [.. topLevelFolders.Where(folder => HasProviderOrBackend(folder) || !IsLibrary(folder)).Union(userFolders)];
 
         bool IsTopLevel(string folder) =>
             callersByFolder[folder]
-                .All(caller => !IsPartOf(folder, caller) || (callersByFolder[caller].Any() && IsBelow(caller, folder)));
+                .All(caller =>
+                    !IsDeployedOnlyThroughCaller(folder, caller)
+                    || (callersByFolder[caller].Any() && IsInOrBelowFolder(caller, folder))
+                );
 
         bool IsLibrary(string folder) =>
             hasTerragrunt
-            || (folder.Split('/').Contains("modules", StringComparer.OrdinalIgnoreCase) && topLevelFolders.Exists(IsConfigured));
+            || (
+                folder.Split('/').Contains("modules", StringComparer.OrdinalIgnoreCase)
+                && topLevelFolders.Exists(HasProviderOrBackend)
+            );
     }
 
-    private CloudRoot CreateRoot(string folder, List<string> rootFolders, List<string> variableFiles)
+    private CloudRootModule CreateRoot(string folder, List<string> rootFolders, List<string> variableFiles)
     {
-        var userModule = _reading.Stated.Modules.FirstOrDefault(module => NormalizeFolder(module.Folder) == folder);
+        var userModule = _reading.ConfiguredDeployments.Modules.FirstOrDefault(module =>
+            NormalizeFolder(module.Folder) == folder
+        );
         string[] userFiles =
         [
-            .. (userModule?.Files ?? []).Select(path => RootedPath.Resolve(folder, path) ?? path),
-            .. _reading.Stated.VariableFiles.Where(path =>
-                AppliesToRoot(path, folder, rootFolders) || !RootedPath.FoldersAround(path).Any(rootFolders.Contains)
+            .. (userModule?.VariableFiles ?? []).Select(path => RepositoryPath.Resolve(folder, path) ?? path),
+            .. _reading.ConfiguredDeployments.VariableFiles.Where(path =>
+                AppliesToRoot(path, folder, rootFolders) || !RepositoryPath.GetAncestorFolders(path).Any(rootFolders.Contains)
             ),
         ];
         ParameterSet[] sets =
         [
             .. variableFiles
                 .Where(path => AppliesToRoot(path, folder, rootFolders))
-                .GroupBy(RootedPath.Folder)
-                .SelectMany(siblings => SetsOf([.. siblings], folder)),
+                .GroupBy(RepositoryPath.GetFolder)
+                .SelectMany(siblings => CreateParameterSets([.. siblings], folder)),
         ];
 
-        var plans = _plans.FindAll(path => RootedPath.Folder(path) == folder);
+        var plans = _planPaths.FindAll(path => RepositoryPath.GetFolder(path) == folder);
         var plan = userModule?.Plan;
-        if (plan is null && userFiles.Length + _reading.Stated.Variables.Length == 0)
+        if (plan is null && userFiles.Length + _reading.ConfiguredDeployments.Variables.Length == 0)
         {
             plan = plans.Find(path => IsPlanForEnvironment(path, hasVariants: sets.Length > 0));
         }
 
         ReportUnusedPlans(plans.Where(path => path != plan));
-        if (sets.Length == 0 && Workspace(folder, _reading.Environment) is { } workspace)
+        if (sets.Length == 0 && FindWorkspaceName(folder, _reading.Environment) is { } workspace)
         {
             sets = [new(workspace)];
         }
@@ -130,15 +146,15 @@ internal sealed class TerraformSources
         var explicitFiles = plan is null ? userFiles : [.. userFiles, plan];
         return new(
             TargetKind.Terraform,
-            Format,
-            _modules.GetValueOrDefault(folder)?.Path ?? userModule!.At.Path,
+            FormatName,
+            _modulesByFolder.GetValueOrDefault(folder)?.Path ?? userModule!.At.Path,
             folder,
             EvaluateRoot
         )
         {
-            Parameters = sets,
-            Sources = SourcesIn(folder),
-            Stated = userModule is not null || explicitFiles.Length > 0 ? explicitFiles : null,
+            DiscoveredParameterSets = sets,
+            SourcePaths = GetSourcePaths(folder),
+            ExplicitParameterFiles = userModule is not null || explicitFiles.Length > 0 ? explicitFiles : null,
         };
 
         void EvaluateRoot(CloudDeployment deployment) =>
@@ -147,8 +163,8 @@ internal sealed class TerraformSources
 
     /// <summary>Returns whether a plan's path names the analyzed environment, or names none and there are no variants.</summary>
     private bool IsPlanForEnvironment(string path, bool hasVariants) =>
-        EnvironmentNames.NameIn(path, _reading.Environment) is { } name
-            ? EnvironmentNames.AreSame(name, _reading.Environment)
+        EnvironmentNames.FindEnvironmentName(path, _reading.Environment) is { } name
+            ? EnvironmentNames.AreEquivalent(name, _reading.Environment)
             : !hasVariants;
 
     private void ReportUnusedPlans(IEnumerable<string> paths) =>
@@ -160,7 +176,7 @@ internal sealed class TerraformSources
             ))
         );
 
-    private static string NormalizeFolder(string folder) => RootedPath.Resolve("", folder) ?? folder;
+    private static string NormalizeFolder(string folder) => RepositoryPath.Resolve("", folder) ?? folder;
 
     /// <summary>
     /// Returns whether a variable file applies to a root module. A file applies to the root module that contains it, or else to
@@ -168,63 +184,64 @@ internal sealed class TerraformSources
     /// </summary>
     private static bool AppliesToRoot(string path, string rootFolder, List<string> rootFolders)
     {
-        if (RootedPath.FoldersAround(path).LastOrDefault(rootFolders.Contains) is { } containingRoot)
+        if (RepositoryPath.GetAncestorFolders(path).LastOrDefault(rootFolders.Contains) is { } containingRoot)
         {
             return containingRoot == rootFolder;
         }
 
-        var nearestAncestor = RootedPath
-            .FoldersAround(path)
-            .Last(ancestor => rootFolders.Exists(root => IsBelow(root, ancestor)));
-        return IsBelow(rootFolder, nearestAncestor);
+        var nearestAncestor = RepositoryPath
+            .GetAncestorFolders(path)
+            .Last(ancestor => rootFolders.Exists(root => IsInOrBelowFolder(root, ancestor)));
+        return IsInOrBelowFolder(rootFolder, nearestAncestor);
     }
 
-    private static bool IsVariables(string path) =>
+    private static bool IsVariableFile(string path) =>
         path.EndsWith(".tfvars", StringComparison.Ordinal) || path.EndsWith(".tfvars.json", StringComparison.Ordinal);
 
-    private static bool IsAutomatic(string path) =>
-        RootedPath.FileName(path).StartsWith("terraform.tfvars", StringComparison.Ordinal)
+    private static bool IsAutoLoadedVariableFile(string path) =>
+        RepositoryPath.GetFileName(path).StartsWith("terraform.tfvars", StringComparison.Ordinal)
         || path.Contains(".auto.tfvars", StringComparison.Ordinal);
 
-    private static bool IsOverride(ManifestFile file) => ("_" + file.Name).Contains("_override.t", StringComparison.Ordinal);
+    private static bool IsOverrideFile(ManifestFile file) => ("_" + file.Name).Contains("_override.t", StringComparison.Ordinal);
 
-    private static IEnumerable<HclBlock> BackendsOf(HclBlock module) =>
-        module.All("terraform").SelectMany(t => t.All("backend").Concat(t.All("cloud")));
+    private static IEnumerable<HclBlock> GetBackendBlocks(HclBlock module) =>
+        module.GetBlocks("terraform").SelectMany(t => t.GetBlocks("backend").Concat(t.GetBlocks("cloud")));
 
-    private static bool IsBelow(string folder, string above) => RootedPath.FoldersAround(folder + "/").Contains(above);
+    private static bool IsInOrBelowFolder(string folder, string ancestor) =>
+        RepositoryPath.GetAncestorFolders(folder + "/").Contains(ancestor);
 
     /// <summary>
     /// Returns whether a call makes a module part of its caller instead of a root. A module with a backend is always a root.
     /// A module with a provider is also a root if the caller is a test or example, or if it is named after an environment.
     /// </summary>
-    private bool IsPartOf(string folder, string caller)
+    private bool IsDeployedOnlyThroughCaller(string folder, string caller)
     {
-        if (folder == caller || BackendsOf(_modules[folder].Body).Any())
+        if (folder == caller || GetBackendBlocks(_modulesByFolder[folder].Body).Any())
         {
             return false;
         }
 
-        if (!IsConfigured(folder))
+        if (!HasProviderOrBackend(folder))
         {
             return true;
         }
 
-        var isCalledFromTestOrExample = SideFolders.PurposeOf(caller + "/") > SideFolders.PurposeOf(folder + "/");
-        return !isCalledFromTestOrExample && EnvironmentNames.RankOf(RootedPath.FileName(folder)) < 0;
+        var isCalledFromTestOrExample = NonProductFolders.GetPurpose(caller + "/") > NonProductFolders.GetPurpose(folder + "/");
+        return !isCalledFromTestOrExample && EnvironmentNames.GetRank(RepositoryPath.GetFileName(folder)) < 0;
     }
 
     /// <summary>
     /// Creates one set per file. The files in an environment's folder form a single set if they assign different variables.
     /// </summary>
-    private IEnumerable<ParameterSet> SetsOf(string[] paths, string module)
+    private IEnumerable<ParameterSet> CreateParameterSets(string[] paths, string module)
     {
-        var environment = ParameterSet.OfFile(RootedPath.Folder(paths[0]) + "/main", module).Variant;
+        var environment = ParameterSet.FromFile(RepositoryPath.GetFolder(paths[0]) + "/main", module).Variant;
         if (environment is not null && HaveDisjointVariables(paths))
         {
             return [new(environment, paths)];
         }
 
-        return paths.Select(path => ParameterSet.OfFile(path, module));
+        return paths.Select(path => ParameterSet.FromFile(path, module));
     }
 
     private bool HaveDisjointVariables(string[] paths) =>
@@ -235,48 +252,54 @@ internal sealed class TerraformSources
             .CountBy(name => name)
             .All(count => count.Value == 1);
 
-    private bool IsConfigured(string folder) =>
-        _modules[folder].Body.All("provider").Concat(BackendsOf(_modules[folder].Body)).Any();
+    private bool HasProviderOrBackend(string folder) =>
+        _modulesByFolder[folder].Body.GetBlocks("provider").Concat(GetBackendBlocks(_modulesByFolder[folder].Body)).Any();
 
     /// <summary>Returns a module's word for an environment, or null if it does not use <c>terraform.workspace</c>.</summary>
-    private string? Workspace(string folder, string environment) => _workspaces.GetOrAdd((folder, environment), _ =>
+    private string? FindWorkspaceName(string folder, string environment) => _workspaces.GetOrAdd((folder, environment), _ =>
         {
-            var paths = SourcesIn(folder);
+            var paths = GetSourcePaths(folder);
             var usesWorkspace = paths.Exists(path =>
                 _reading.Files.Open(path)?.Text.Contains("terraform.workspace", StringComparison.Ordinal) == true
             );
-            return usesWorkspace ? ParameterChoice.WordFor(environment, "workspace", paths, _reading.Files) : null;
+            return usesWorkspace
+                ? ParameterSetSelector.FindEnvironmentSpelling(environment, "workspace", paths, _reading.Files)
+                : null;
         });
 
-    private List<string> SourcesIn(string folder) =>
-        [.. _reading.Files.In(folder).Where(path => IsSource(path) && RootedPath.Folder(path) == folder)];
+    private List<string> GetSourcePaths(string folder) =>
+        [
+            .. _reading
+                .Files.GetPathsInFolder(folder)
+                .Where(path => IsSourceFile(path) && RepositoryPath.GetFolder(path) == folder),
+        ];
 
     /// <summary>Returns whether a <c>.tofu</c> file with the same name replaces a <c>.tf</c> file.</summary>
     private bool IsReplacedByOpenTofuFile(ManifestFile file)
     {
         var tofuName = file.Name.Replace(".tf", ".tofu", StringComparison.Ordinal);
-        return tofuName != file.Name && _reading.Files.Contains(RootedPath.Join(file.Folder, tofuName));
+        return tofuName != file.Name && _reading.Files.Contains(RepositoryPath.Join(file.Folder, tofuName));
     }
 
     /// <summary>Parses the files of one module and applies its override files.</summary>
-    private ModuleSource Parse(IEnumerable<ManifestFile> files)
+    private ParsedModule Parse(IEnumerable<ManifestFile> files)
     {
         var mainFile = files.FirstOrDefault(f => f.Name == "main.tf") ?? files.First();
-        var module = new ModuleSource(mainFile.Path, new("", [], null), []);
-        foreach (var file in files.Where(f => !IsReplacedByOpenTofuFile(f)).OrderBy(IsOverride))
+        var module = new ParsedModule(mainFile.Path, new("", [], null), []);
+        foreach (var file in files.Where(f => !IsReplacedByOpenTofuFile(f)).OrderBy(IsOverrideFile))
         {
             _reading.Cancellation.ThrowIfCancellationRequested();
             List<HclBlock> blocks = [];
-            _reading.Isolate(file.Start, "parsing a Terraform file", () => blocks = Parse(file, module.Errors).Blocks);
+            _reading.RunIsolated(file.Start, "parsing a Terraform file", () => blocks = Parse(file, module.Errors).Blocks);
             foreach (var block in blocks)
             {
                 if (
-                    IsOverride(file)
+                    IsOverrideFile(file)
                     && block.Labels.Count > 0
-                    && module.Body.All(block.Type).FirstOrDefault(b => b.Labels.SequenceEqual(block.Labels)) is { } original
+                    && module.Body.GetBlocks(block.Type).FirstOrDefault(b => b.Labels.SequenceEqual(block.Labels)) is { } original
                 )
                 {
-                    original.Override(block);
+                    original.ApplyOverride(block);
                 }
                 else
                 {
@@ -293,7 +316,9 @@ internal sealed class TerraformSources
         var (parser, body) = (new HclParser(file.Text, file.Start), new HclBlock("", [], file.Start));
         try
         {
-            body = FileNames.IsJson(file.Name) ? body.WithJson(CloudDeployment.DocumentOf(file)) : parser.ReadFile();
+            body = ManifestFileExtensions.IsJson(file.Name)
+                ? body.AddJsonBody(CloudDeployment.ParseDocument(file))
+                : parser.ReadFile();
         }
         catch (EvaluationException broken)
         {
@@ -308,33 +333,37 @@ internal sealed class TerraformSources
     {
         var (evaluation, folder) = (deployment.Evaluation, deployment.Root.Name);
         var plan = planPath is null ? null : new TerraformPlan(deployment, planPath);
-        var source = Open(folder, evaluation)
+        var source = OpenModule(folder, evaluation)
             ?? (plan is null ? throw new EvaluationException($"'{folder}' contains no module") : new("", [], null));
-        var module = RootModule(
+        var module = CreateRootModule(
             deployment,
             source,
-            Variables(deployment, source).Concat(Constants(plan?.Variables ?? Value.Null))
+            ReadVariables(deployment, source).Concat(ToVariableAssignments(plan?.Variables ?? Value.Null))
         );
-        var key = BackendsOf(source).Select(b => b.Constant("key") ?? b.Constant("prefix")).FirstOrDefault();
-        deployment.Exports[key ?? RootedPath.Join(folder, "terraform.tfstate")] = () => new(module.Outputs);
-        deployment.Declare = module.DeclareResources;
-        deployment.Declare += () =>
+        var key = GetBackendBlocks(source).Select(b => b.GetConstantText("key") ?? b.GetConstantText("prefix")).FirstOrDefault();
+        deployment.Exports[key ?? RepositoryPath.Join(folder, "terraform.tfstate")] = () => new(module.Outputs);
+        deployment.DeclareResources = module.DeclareResources;
+        deployment.DeclareResources += () =>
         {
-            if (plan?.ReplaceResources() is { } sourceResources && _modules.ContainsKey(folder))
+            if (plan?.ReplaceResources() is { } sourceResources && _modulesByFolder.ContainsKey(folder))
             {
-                plan.CheckConfiguration(source, inner => _modules.GetValueOrDefault(inner)?.Body);
-                CheckVariables(deployment, source, sourceResources, plan, planPath!);
+                plan.CheckConfiguration(source, inner => _modulesByFolder.GetValueOrDefault(inner)?.Body);
+                CheckPlanVariables(deployment, source, sourceResources, plan, planPath!);
             }
         };
     }
 
-    private TerraformModule RootModule(CloudDeployment deployment, HclBlock source, IEnumerable<(string, Property)> variables)
+    private TerraformModuleEvaluator CreateRootModule(
+        CloudDeployment deployment,
+        HclBlock source,
+        IEnumerable<(string, ObjectPropertySyntax)> variables
+    )
     {
         var inputs = new LazyObject(deployment.Evaluation);
-        var module = new TerraformModule(deployment, this, new(source, deployment.Root.Name, inputs));
-        foreach (var (name, given) in variables)
+        var module = new TerraformModuleEvaluator(deployment, this, new(source, deployment.Root.Name, inputs));
+        foreach (var (name, property) in variables)
         {
-            inputs.Declare(name, given.At, () => module.Evaluate(given.Value, null));
+            inputs.DeclareMember(name, property.At, () => module.Evaluate(property.Value, null));
         }
 
         return module;
@@ -344,7 +373,7 @@ internal sealed class TerraformSources
     /// Reports a plan whose variables lead to different redundancy than every parameter set that it may have been created with.
     /// Other values, such as an image or a password, may differ.
     /// </summary>
-    private void CheckVariables(
+    private void CheckPlanVariables(
         CloudDeployment deployment,
         HclBlock source,
         List<CloudResource> resourcesWithPlanVariables,
@@ -357,19 +386,23 @@ internal sealed class TerraformSources
         var differences = candidateSets.Select(FindFirstDifference).ToList();
         if (differences.Count > 0 && differences.TrueForAll(at => at is not null))
         {
-            plan.Reject(differences[0], "was created with variables that differ from the files, and differs for this resource");
+            plan.ReportStalePlan(
+                differences[0],
+                "was created with variables that differ from the files, and differs for this resource"
+            );
         }
 
-        Evaluation CreateScratchEvaluation() => new(_reading, deployment.Evaluation.Symbols, Format, deployment.Evaluation.Start);
+        EvaluationContext CreateScratchEvaluation() =>
+            new(_reading, deployment.Evaluation.Symbols, FormatName, deployment.Evaluation.StartPosition);
 
         SourcePosition? FindFirstDifference(ParameterSet set)
         {
             var parameters = set with { Paths = [.. set.Paths, planPath] };
             var candidate = new CloudDeployment(deployment.Root, parameters, _reading.Environment, CreateScratchEvaluation())
             {
-                Neighbours = deployment.Neighbours,
+                ImportCandidates = deployment.ImportCandidates,
             };
-            RootModule(candidate, source, MergeWithPlanVariables(candidate, source, plan)).DeclareResources();
+            CreateRootModule(candidate, source, MergeWithPlanVariables(candidate, source, plan)).DeclareResources();
             var actual = SummarizeRedundancy(candidate.Resources, candidate.Evaluation);
             return actual.Except(expected).Concat(expected.Except(actual)).Select(component => component.At).FirstOrDefault();
         }
@@ -377,55 +410,65 @@ internal sealed class TerraformSources
 
     private static List<(string Key, SourcePosition At, string Redundancy)> SummarizeRedundancy(
         List<CloudResource> resources,
-        Evaluation evaluation
+        EvaluationContext evaluation
     )
     {
-        var components = new Catalogue.ResourceIndex(resources, evaluation).All.Where(r => r.Kind is not null);
-        return [.. components.Select(r => (r.Resource.Key, r.Resource.At, new CloudRedundancy(r, evaluation.Symbols).Summary))];
+        var components = new Catalogue.CloudResourceIndex(resources, evaluation).Resources.Where(r => r.Kind is not null);
+        return
+        [
+            .. components.Select(r => (r.Resource.Key, r.Resource.At, new CloudRedundancy(r, evaluation.Symbols).ComparisonKey)),
+        ];
     }
 
     /// <summary>
     /// Returns a deployment's variables, with the plan's values for those that are unset or unknown. If the deployment has
     /// variable files, an unset variable with a default keeps that default, because its assignment may have been deleted.
     /// </summary>
-    private List<(string, Property)> MergeWithPlanVariables(CloudDeployment deployment, HclBlock source, TerraformPlan plan)
+    private List<(string, ObjectPropertySyntax)> MergeWithPlanVariables(
+        CloudDeployment deployment,
+        HclBlock source,
+        TerraformPlan plan
+    )
     {
-        var assigned = Variables(deployment, source).ToList();
+        var assigned = ReadVariables(deployment, source).ToList();
         var unknownNames = assigned
-            .Where(v => v.Assignment.Value is Literal { Value.Unknown: not null })
+            .Where(v => v.Assignment.Value is LiteralExpression { Value.Unknown: not null })
             .Select(v => v.Name)
             .ToHashSet();
         var defaultedNames = source
-            .All("variable")
-            .Where(v => v.Attributes.ContainsKey("default") && deployment.Evaluation.Read.Any(IsVariables))
+            .GetBlocks("variable")
+            .Where(v => v.Attributes.ContainsKey("default") && deployment.Evaluation.OpenedPaths.Any(IsVariableFile))
             .Select(v => v.Name)
             .ToHashSet();
         return
         [
-            .. Constants(plan.GivenVariables).Where(v => !defaultedNames.Contains(v.Name)),
+            .. ToVariableAssignments(plan.NonDefaultVariables).Where(v => !defaultedNames.Contains(v.Name)),
             .. assigned,
-            .. Constants(plan.Variables).Where(v => unknownNames.Contains(v.Name)),
+            .. ToVariableAssignments(plan.Variables).Where(v => unknownNames.Contains(v.Name)),
         ];
     }
 
     /// <summary>Returns the variable assignments by increasing precedence: environment, files, command line.</summary>
-    private IEnumerable<(string Name, Property Assignment)> Variables(CloudDeployment deployment, HclBlock source)
+    private IEnumerable<(string Name, ObjectPropertySyntax Assignment)> ReadVariables(CloudDeployment deployment, HclBlock source)
     {
         const string EnvironmentPrefix = "TF_VAR_";
         var autoLoadedFiles = _reading
-            .Files.In(deployment.Root.Name)
-            .Where(path => IsVariables(path) && IsAutomatic(path) && RootedPath.Folder(path) == deployment.Root.Name)
+            .Files.GetPathsInFolder(deployment.Root.Name)
+            .Where(path =>
+                IsVariableFile(path) && IsAutoLoadedVariableFile(path) && RepositoryPath.GetFolder(path) == deployment.Root.Name
+            )
             .OrderBy(path => path.Contains(".auto.", StringComparison.Ordinal));
         var fromFiles = autoLoadedFiles
-            .Concat(deployment.Parameters.Paths.Where(path => !_plans.Contains(path)))
+            .Concat(deployment.Parameters.Paths.Where(path => !_planPaths.Contains(path)))
             .SelectMany(path =>
-                FileNames.IsJson(path)
-                    ? Constants(deployment.ParametersIn(path))
-                    : Attributes(
-                        deployment.Evaluation.Open(path) ?? throw new EvaluationException($"'{path}' is not in the scanned files")
+                ManifestFileExtensions.IsJson(path)
+                    ? ToVariableAssignments(deployment.ReadParameterFile(path))
+                    : ReadVariableFile(
+                        deployment.Evaluation.OpenFile(path)
+                            ?? throw new EvaluationException($"'{path}' is not in the scanned files")
                     )
             );
-        var assignments = deployment.Assigned.ToLookup(
+        var assignments = deployment.AssignedParameters.ToLookup(
             a => a.Name.StartsWith(EnvironmentPrefix, StringComparison.Ordinal),
             a => ParseAssignment(a.Name.Replace(EnvironmentPrefix, "", StringComparison.Ordinal), a.Text, source)
         );
@@ -434,21 +477,25 @@ internal sealed class TerraformSources
     }
 
     /// <summary>Parses a command-line or environment value. It is a string unless the variable has a collection type.</summary>
-    private static (string, Property) ParseAssignment(string name, Value text, HclBlock module)
+    private static (string, ObjectPropertySyntax) ParseAssignment(string name, Value text, HclBlock module)
     {
         var isExpression =
             text.Unknown is null
-            && module.All("variable").Any(v => v.Name == name && v.Attributes.GetValueOrDefault("type")?.Value is Call);
-        var value = isExpression ? new HclParser(text.String, text.At).ReadWhole() : new Literal(text);
+            && module
+                .GetBlocks("variable")
+                .Any(v => v.Name == name && v.Attributes.GetValueOrDefault("type")?.Value is CallExpression);
+        var value = isExpression ? new HclParser(text.AsString, text.At).ReadCompleteExpression() : new LiteralExpression(text);
         return (name, new(null, value, text.At));
     }
 
-    private static IEnumerable<(string Name, Property Assignment)> Constants(Value map) =>
-        map.Entries.Where(e => !e.Value.IsNull).Select(e => (e.Key, new Property(null, new Literal(e.Value), e.Value.At)));
+    private static IEnumerable<(string Name, ObjectPropertySyntax Assignment)> ToVariableAssignments(Value map) =>
+        map
+            .Entries.Where(e => !e.Value.IsNull)
+            .Select(e => (e.Key, new ObjectPropertySyntax(null, new LiteralExpression(e.Value), e.Value.At)));
 
     /// <summary>Reads the assignments in a <c>.tfvars</c> file.</summary>
     /// <exception cref="EvaluationException">The file is invalid. Ignoring it would analyze a different system.</exception>
-    private static IEnumerable<(string, Property)> Attributes(ManifestFile file)
+    private static IEnumerable<(string, ObjectPropertySyntax)> ReadVariableFile(ManifestFile file)
     {
         var errors = new List<EvaluationException>();
         var body = Parse(file, errors);
@@ -460,5 +507,5 @@ internal sealed class TerraformSources
         return body.Attributes.Select(a => (a.Key, a.Value));
     }
 
-    private sealed record ModuleSource(string Path, HclBlock Body, List<EvaluationException> Errors);
+    private sealed record ParsedModule(string Path, HclBlock Body, List<EvaluationException> Errors);
 }

@@ -3,7 +3,7 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Kubernetes.Deployments;
 
 /// <summary>Specifies what selected a deployment, from the most to the least trusted.</summary>
-internal enum Choice
+internal enum DeploymentOrigin
 {
     User,
 
@@ -20,12 +20,14 @@ internal enum Choice
 /// <summary>Represents the Kubernetes objects that one chart or overlay renders.</summary>
 internal sealed class RenderedDeployment
 {
-    public RenderedDeployment(Deployment deployment, IEnumerable<Value> objects, Rendering rendering, SourcePosition at)
+    public RenderedDeployment(DeploymentSource deployment, IEnumerable<Value> objects, RenderContext rendering, SourcePosition at)
     {
-        (Format, Folder, Rendering, At) = (deployment.Format, deployment.Folder, rendering, at);
+        (Format, Folder, Context, At) = (deployment.Format, deployment.Folder, rendering, at);
         Objects =
         [
-            .. objects.Where(o => !KindCatalog.HasNoBearing(o.Group, o.ObjectKind)).Select(o => YamlConversion.ToYaml(o, at)),
+            .. objects
+                .Where(o => !KubernetesKindCatalog.IsIgnoredKind(o.Group, o.ObjectKind))
+                .Select(o => YamlValueConverter.ToYaml(o, at)),
         ];
         Workloads = new(Objects, rendering.Operators);
     }
@@ -34,7 +36,7 @@ internal sealed class RenderedDeployment
 
     public string Folder { get; }
 
-    public Rendering Rendering { get; }
+    public RenderContext Context { get; }
 
     /// <summary>Gets the location that selects this deployment.</summary>
     public SourcePosition At { get; }
@@ -43,7 +45,7 @@ internal sealed class RenderedDeployment
 
     public WorkloadSet Workloads { get; }
 
-    public Choice Choice { get; init; }
+    public DeploymentOrigin Origin { get; init; }
 
     /// <summary>Gets the deployment that rendered the object that selects this one, or null.</summary>
     public RenderedDeployment? Parent { get; init; }
@@ -52,17 +54,17 @@ internal sealed class RenderedDeployment
     public string? Variant { get; set; }
 
     /// <summary>Gets the names and paths that distinguish this deployment from others, most significant first.</summary>
-    public required string[] Hints { get; init; }
+    public required string[] EnvironmentHints { get; init; }
 
-    public IEnumerable<RenderedDeployment> Lineage => (Parent?.Lineage ?? []).Append(this);
+    public IEnumerable<RenderedDeployment> AncestorsAndSelf => (Parent?.AncestorsAndSelf ?? []).Append(this);
 
     public RenderedDeployment Root => Parent?.Root ?? this;
 
-    public Purpose Purpose => SideFolders.PurposeOf(Root.At.Path);
+    public FolderPurpose Purpose => NonProductFolders.GetPurpose(Root.At.Path);
 
     /// <summary>Gets the rendering gaps. An error also means that some deployed objects are unknown.</summary>
     public IEnumerable<Gap> Gaps =>
-        Rendering.Gaps.Select(gap =>
+        Context.Gaps.Select(gap =>
             gap with
             {
                 Deploys = gap.Deploys ?? (gap.IsError ? Format : null),
@@ -72,23 +74,28 @@ internal sealed class RenderedDeployment
 
     /// <summary>Returns whether two deployments are alternatives of each other, and so are not installed together.</summary>
     /// <remarks>Sharing a chart or base is not sufficient, because it can serve many services in one environment.</remarks>
-    public bool Excludes(RenderedDeployment other)
+    public bool IsAlternativeTo(RenderedDeployment other)
     {
-        var areChosen = Choice != Choice.Convention && other.Choice != Choice.Convention;
-        var (own, others) = (
-            EnvironmentNames.NameIn(Variant ?? "", "") ?? "",
-            EnvironmentNames.NameIn(other.Variant ?? "", "") ?? ""
+        var areBothReferenced = Origin != DeploymentOrigin.Convention && other.Origin != DeploymentOrigin.Convention;
+        var (ownEnvironment, otherEnvironment) = (
+            EnvironmentNames.FindEnvironmentName(Variant ?? "", "") ?? "",
+            EnvironmentNames.FindEnvironmentName(other.Variant ?? "", "") ?? ""
         );
         var areAlike =
-            Choice == other.Choice && (Variant is null) == (other.Variant is null) && EnvironmentNames.AreSame(own, others);
-        if (areChosen && areAlike)
+            Origin == other.Origin
+            && (Variant is null) == (other.Variant is null)
+            && EnvironmentNames.AreEquivalent(ownEnvironment, otherEnvironment);
+        if (areBothReferenced && areAlike)
         {
             return Workloads.Ids.Overlaps(other.Workloads.Ids);
         }
 
-        if (Format != other.Format || (areChosen && Choice != Choice.User && other.Choice != Choice.User))
+        if (
+            Format != other.Format
+            || (areBothReferenced && Origin != DeploymentOrigin.User && other.Origin != DeploymentOrigin.User)
+        )
         {
-            return Workloads.Resemble(other.Workloads);
+            return Workloads.SharesNameOrImageWith(other.Workloads);
         }
 
         return Workloads.Names.Overlaps(other.Workloads.Names)
@@ -96,21 +103,21 @@ internal sealed class RenderedDeployment
     }
 
     /// <param name="other">The deployment to compare with.</param>
-    /// <param name="exceptIn">An object kind whose content may differ, or null.</param>
-    public bool HasObjectsOf(RenderedDeployment other, string? exceptIn = null) =>
+    /// <param name="ignoredKind">An object kind whose content may differ, or null.</param>
+    public bool HasSameObjectsAs(RenderedDeployment other, string? ignoredKind = null) =>
         Objects.Count == other.Objects.Count
         && Objects
             .Zip(other.Objects)
             .All(p =>
-                (exceptIn is not null && p.First["kind"]?.Text == exceptIn && p.Second["kind"]?.Text == exceptIn)
-                || YamlConversion.Plain.ToValue(p.First).IsSameAs(YamlConversion.Plain.ToValue(p.Second))
+                (ignoredKind is not null && p.First["kind"]?.Text == ignoredKind && p.Second["kind"]?.Text == ignoredKind)
+                || YamlValueConverter.Default.ToValue(p.First).HasSameData(YamlValueConverter.Default.ToValue(p.Second))
             );
 }
 
 /// <summary>Holds the workload names, files and images that show whether two sets of objects deploy the same workloads.</summary>
 internal sealed class WorkloadSet
 {
-    private readonly HashSet<string> _ownImages;
+    private readonly HashSet<string> _applicationImages;
 
     public WorkloadSet(IEnumerable<YamlNode> objects, OperatorCatalog operators)
     {
@@ -118,21 +125,21 @@ internal sealed class WorkloadSet
             .Where(o =>
                 o["kind"]?.Text is { } kind
                 && (
-                    ObjectReader.IsController(kind)
+                    KubernetesObjectReader.IsControllerKind(kind)
                     || kind == "CronJob"
-                    || operators.Find(KindCatalog.GroupOf(o["apiVersion"]?.Text ?? ""), kind) is not null
+                    || operators.Find(KubernetesKindCatalog.GetApiGroup(o["apiVersion"]?.Text ?? ""), kind) is not null
                 )
             )
             .ToList();
         Ids = [.. all.Select(o => (o.Find("metadata", "namespace")?.Text, o.Find("metadata", "name")?.Text))];
         Names = [.. Ids.Select(id => id.Name)];
         Files = [.. all.Select(o => o.At.Path)];
-        _ownImages =
+        _applicationImages =
         [
             .. all.Select(o => o.Find("spec", "template", "spec", "containers")?.Items.FirstOrDefault()?["image"]?.Text)
                 .OfType<string>()
-                .Where(image => ProductImages.ProductFromImage(image) is null)
-                .Select(ImageName.Short),
+                .Where(image => ProductImages.FindProductByImage(image) is null)
+                .Select(ImageName.GetShortName),
         ];
     }
 
@@ -145,8 +152,10 @@ internal sealed class WorkloadSet
     public int Count => Names.Count;
 
     /// <summary>Returns whether the sets share a workload name or an image. Names can differ between formats.</summary>
-    public bool Resemble(WorkloadSet other) => Names.Overlaps(other.Names) || _ownImages.Overlaps(other._ownImages);
+    public bool SharesNameOrImageWith(WorkloadSet other) =>
+        Names.Overlaps(other.Names) || _applicationImages.Overlaps(other._applicationImages);
 
     /// <summary>Returns whether this set runs an application image that none of the other sets runs.</summary>
-    public bool RunsMoreThan(IEnumerable<WorkloadSet> others) => _ownImages.Except(others.SelectMany(o => o._ownImages)).Any();
+    public bool HasImageNotIn(IEnumerable<WorkloadSet> others) =>
+        _applicationImages.Except(others.SelectMany(o => o._applicationImages)).Any();
 }

@@ -12,63 +12,63 @@ namespace Spof.Manifests.Kubernetes.Helm;
 internal sealed record HelmRelease(string Name, string? Namespace, Value Values);
 
 /// <summary>Renders the objects of a release, as <c>helm install</c> would.</summary>
-internal sealed partial class HelmRenderer(HelmRelease release, Rendering rendering)
+internal sealed partial class HelmRenderer(HelmRelease release, RenderContext rendering)
 {
     private readonly TemplateEngine _engine = new(rendering.Budget);
-    private readonly List<Template> _templates = [];
+    private readonly List<ChartTemplate> _templates = [];
     private readonly List<Value> _objects = [];
-    private readonly HashSet<Gap> _assumed = [];
+    private readonly HashSet<Gap> _assumptionGaps = [];
 
     /// <summary>Renders the chart in a folder. A template that fails is recorded as a gap and skipped.</summary>
     public List<Value> Render(string folder)
     {
-        rendering.Try(new(RootedPath.Join(folder, Chart.FileName), 1), () =>
+        rendering.RunStep(new(RepositoryPath.Join(folder, HelmChart.FileName), 1), () =>
         {
-            var root = new ChartScopes(rendering.Budget).Resolve(
-                new Chart(folder, rendering),
-                rendering.WithStated(release.Values, folder)
+            var root = new ChartScopeResolver(rendering.Budget).Resolve(
+                new HelmChart(folder, rendering),
+                rendering.ApplyCommandLineValues(release.Values, folder)
             );
-            Collect(root, root.Name);
+            CollectTemplates(root, root.Name);
         });
 
         // Use Helm's order, deepest first, so that a parent's definitions win. The order also matters because a template can
         // change values that later templates read.
-        var parsed = new List<Template>();
+        var parsed = new List<ChartTemplate>();
         foreach (
             var template in _templates
                 .OrderByDescending(t => t.Name.Count('/'))
                 .ThenByDescending(t => t.Name, StringComparer.Ordinal)
         )
         {
-            rendering.Try(template.Start, () =>
+            rendering.RunStep(template.Start, () =>
             {
-                _engine.Define(TemplateParser.Parse(template.Name, template.Text, template.Start));
+                _engine.DefineTemplates(TemplateParser.Parse(template.Name, template.Text, template.Start));
                 parsed.Add(template);
             });
         }
 
-        parsed.FindAll(t => !IsPartial(t.Name)).ForEach(t => rendering.Try(t.Start, () => Render(t)));
+        parsed.FindAll(t => !IsPartial(t.Name)).ForEach(t => rendering.RunStep(t.Start, () => Render(t)));
         rendering.Gaps.AddRange(
-            _engine.Missing.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.")
+            _engine.MissingRequiredValues.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.")
             {
                 Deploys = _objects.Count == 0 ? "Helm" : null,
             })
         );
         rendering.Gaps.AddRange(
-            _engine.OpenConditions.Select(c => new Gap(
+            _engine.UnknownConditions.Select(c => new Gap(
                 c.Key,
                 $"Helm: a condition is evaluated as for a first installation with no further input; {c.Value.Reason}.",
                 GapKind.Note
             ))
         );
-        rendering.Gaps.AddRange(_assumed);
-        return ObjectValues.InNamespace(_objects, release.Namespace);
+        rendering.Gaps.AddRange(_assumptionGaps);
+        return KubernetesValueExtensions.ApplyDefaultNamespace(_objects, release.Namespace);
     }
 
-    private static bool IsPartial(string name) => RootedPath.FileName(name).StartsWith('_');
+    private static bool IsPartial(string name) => RepositoryPath.GetFileName(name).StartsWith('_');
 
     /// <summary>Collects the templates of a chart and its subcharts, and returns the chart's root template context.</summary>
-    private Value Collect(ChartScope scope, string path)
+    private Value CollectTemplates(ChartScope scope, string path)
     {
         if (scope.Chart is not { } chart)
         {
@@ -79,64 +79,72 @@ internal sealed partial class HelmRenderer(HelmRelease release, Rendering render
                     $"Helm: the dependency '{name.Text}' is not in the scanned files; 'helm dependency build' fetches it."
                 )
             );
-            _objects.AddRange(AbsentChart.StandIn(name, scope.Name, release with { Values = scope.Values }));
-            return Value.MapOf(("Values", scope.Values));
+            _objects.AddRange(MissingChartStubs.CreateObjects(name, scope.Name, release with { Values = scope.Values }));
+            return Value.CreateMap(("Values", scope.Values));
         }
 
-        var dot = Value.MapOf(
+        var rootContext = Value.CreateMap(
             ("Values", scope.Values),
-            ("Chart", BuiltInObjects.Metadata(scope, isRoot: path == scope.Name)),
-            ("Release", BuiltInObjects.Release(release)),
+            ("Chart", HelmBuiltInObjects.CreateChartMetadata(scope, isRoot: path == scope.Name)),
+            ("Release", HelmBuiltInObjects.CreateRelease(release)),
             (
                 "Capabilities",
-                BuiltInObjects.Capabilities(rendering.Operators, (assumed, kind) =>
-                    _assumed.Add(new(_engine.At, $"Helm: {assumed}.", kind))
+                HelmBuiltInObjects.CreateCapabilities(rendering.Operators, (assumed, kind) =>
+                    _assumptionGaps.Add(new(_engine.CurrentPosition, $"Helm: {assumed}.", kind))
                 )
             ),
-            ("Files", BuiltInObjects.Files(chart, rendering.Budget)),
+            ("Files", HelmBuiltInObjects.CreateFiles(chart, rendering.Budget)),
             (
                 "Subcharts",
-                Value.MapOf(scope.Children.Select(child => (child.Name, Collect(child, $"{path}/charts/{child.Name}"))))
+                Value.CreateMap(
+                    scope.Children.Select(child => (child.Name, CollectTemplates(child, $"{path}/charts/{child.Name}")))
+                )
             )
         );
         _templates.AddRange(
-            from name in chart.Names
+            from name in chart.RelativePaths
             where name.Split('/') is ["templates", .., not ("NOTES.txt" or ['.', ..])] && (!chart.IsLibrary || IsPartial(name))
             let file = chart.Open(name)
             where file is not null
-            select new Template($"{path}/{name}", $"{path}/templates", rendering.Budget.Walk(file.Text).Text!, file.Start, dot)
+            select new ChartTemplate(
+                $"{path}/{name}",
+                $"{path}/templates",
+                rendering.Budget.SpendOnTraversal(file.Text).Text!,
+                file.Start,
+                rootContext
+            )
         );
-        return dot;
+        return rootContext;
     }
 
     [GeneratedRegex("""\bkind["']?:[ \t]*["']?Secret\b""")]
-    private static partial Regex SecretKind();
+    private static partial Regex SecretKindRegex();
 
     /// <summary>Renders a template. Like Helm, it splits documents at every line that starts with three dashes.</summary>
-    private void Render(Template template)
+    private void Render(ChartTemplate template)
     {
-        template.Dot.Entries["Template"] = Value.MapOf(("Name", template.Name), ("BasePath", template.Folder));
+        template.RootContext.Entries["Template"] = Value.CreateMap(("Name", template.Name), ("BasePath", template.Folder));
         rendering.Budget.Resume();
-        var made = _engine.Render(template.Name, template.Dot, isSecret: SecretKind().IsMatch(template.Text));
-        LineOrigin[] lines = [default, .. made.Lines!];
+        var output = _engine.Render(template.Name, template.RootContext, isSecret: SecretKindRegex().IsMatch(template.Text));
+        LineOrigin[] lines = [default, .. output.LineOrigins!];
         var first = 0;
-        foreach (var text in ("\n" + made.Text).Split("\n---"))
+        foreach (var text in ("\n" + output.Text).Split("\n---"))
         {
             var count = text.Count('\n') + 1;
-            var document = new Value((object)(text + "\n")) { Lines = new ArraySegment<LineOrigin>(lines, first, count) };
+            var document = new Value((object)(text + "\n")) { LineOrigins = new ArraySegment<LineOrigin>(lines, first, count) };
             first += count;
             if (!string.IsNullOrWhiteSpace(text))
             {
-                rendering.Try(template.Start, () =>
+                rendering.RunStep(template.Start, () =>
                     _objects.AddRange(
-                        YamlConversion
+                        YamlValueConverter
                             .Parse(document, rendering.Budget)
-                            .SelectMany(o => rendering.PayForObjects(rendering.Budget.Walk(o)))
+                            .SelectMany(o => rendering.ExtractObjectsAndChargeBudget(rendering.Budget.SpendOnTraversal(o)))
                     )
                 );
             }
         }
     }
 
-    private sealed record Template(string Name, string Folder, string Text, SourcePosition Start, Value Dot);
+    private sealed record ChartTemplate(string Name, string Folder, string Text, SourcePosition Start, Value RootContext);
 }

@@ -7,59 +7,61 @@ namespace Spof.Manifests.Kubernetes.Helm;
 /// <summary>Merges the values of a Helm release from values files and <c>--set</c> options.</summary>
 internal static partial class HelmValues
 {
-    private const int MaxIndex = 65536;
+    private const int MaxListIndex = 65536;
 
     /// <summary>
     /// Gets the <c>--set</c> options in the order that Helm applies them, regardless of the command-line order.
     /// </summary>
-    public static string[] Options { get; } = ["--set-json", "--set", "--set-string", "--set-file", "--set-literal"];
+    public static string[] SetOptionNames { get; } = ["--set-json", "--set", "--set-string", "--set-file", "--set-literal"];
 
     /// <summary>Returns a new map in which later layers override earlier ones. Maps are merged; lists are replaced.</summary>
-    public static Value Overlay(params IEnumerable<Value> layers)
+    public static Value Merge(params IEnumerable<Value> layers)
     {
-        Value sum = new ValueMap();
+        Value merged = new ValueMap();
         foreach (var (key, value) in layers.SelectMany(layer => layer.Entries))
         {
-            sum.Entries[key] = value.Map is not null && sum[key].Map is not null ? Overlay(sum[key], value) : value.Copy();
+            merged.Entries[key] = value.Map is not null && merged[key].Map is not null ? Merge(merged[key], value) : value.Copy();
         }
 
-        return sum;
+        return merged;
     }
 
-    /// <summary>Applies the argument of one of the <see cref="Options"/> and returns the result. May modify the input.</summary>
+    /// <summary>Applies the argument of one of the <see cref="SetOptionNames"/> and returns the result. May modify the input.</summary>
     /// <exception cref="EvaluationException">The argument is not valid for the option.</exception>
-    public static Value Assign(Value values, string option, string word, Func<string, Value> contentOf)
+    public static Value ApplySetOption(Value values, string option, string argument, Func<string, Value> readFile)
     {
-        switch (option, word.Split('=', 2))
+        switch (option, argument.Split('=', 2))
         {
-            case ("--set-json", _) when word.StartsWith('{'):
-                return Overlay(values, Json(word));
+            case ("--set-json", _) when argument.StartsWith('{'):
+                return Merge(values, ParseJson(argument));
             case ("--set-json", [_, _]):
-                Array.ForEach(BetweenAssignments().Split(word), one =>
-                    Put(values, one.Split('=')[0], Json(one.Split('=', 2)[^1]))
+                Array.ForEach(AssignmentSeparatorRegex().Split(argument), assignment =>
+                    StoreAtPath(values, assignment.Split('=')[0], ParseJson(assignment.Split('=', 2)[^1]))
                 );
                 break;
             case ("--set-file", [_, _]):
-                Array.ForEach(word.Split(','), one => Put(values, one.Split('=')[0], contentOf(one.Split('=', 2)[^1])));
+                Array.ForEach(argument.Split(','), assignment =>
+                    StoreAtPath(values, assignment.Split('=')[0], readFile(assignment.Split('=', 2)[^1]))
+                );
                 break;
             case ("--set-literal", [var path, var text]):
-                Put(values, path, text);
+                StoreAtPath(values, path, text);
                 break;
             default:
-                SetAll(values, word, asText: option != "--set");
+                ApplyAssignments(values, argument, asText: option != "--set");
                 break;
         }
 
         return values;
 
-        static Value Json(string text) => YamlConversion.Parse(text, isHelm: true).FirstOrDefault(Value.Null);
+        static Value ParseJson(string text) => YamlValueConverter.Parse(text, isHelm: true).FirstOrDefault(Value.Null);
     }
 
     /// <summary>Applies <c>a.b[0]=x,c={y,z}</c>.</summary>
     /// <exception cref="EvaluationException">A key has no value.</exception>
-    public static void SetAll(Value values, string assignments, bool asText = false)
+    public static void ApplyAssignments(Value values, string assignments, bool asText = false)
     {
-        foreach (Match assignment in Assignment().Matches(assignments))
+        foreach (Match assignment in AssignmentRegex().Matches(assignments))
         {
             Set(
                 values,
@@ -73,40 +75,54 @@ internal static partial class HelmValues
     }
 
     public static void Set(Value values, string path, Value value, bool asText = false) =>
-        Put(values, path, value.Text is { } text ? new(Typed(text, asText), value.At) { Unknown = value.Unknown } : value);
+        StoreAtPath(
+            values,
+            path,
+            value.Text is { } text ? new(ParseScalarOrList(text, asText), value.At) { Unknown = value.Unknown } : value
+        );
 
     /// <summary>Stores a value at a path. An index beyond the end of a list pads the list with nulls.</summary>
-    private static void Put(Value values, string path, Value value)
+    private static void StoreAtPath(Value values, string path, Value value)
     {
-        var steps = Step().Matches(path);
-        Into(values, steps.Count > Budget.MaxDepth ? throw EvaluationException.TooDeep(value.At) : 0);
+        var segments = PathSegmentRegex().Matches(path);
+        StoreIn(
+            values,
+            segments.Count > EvaluationBudget.MaxDepth ? throw EvaluationException.CreateDepthLimitExceeded(value.At) : 0
+        );
 
-        Value Into(Value into, int depth)
+        Value StoreIn(Value container, int depth)
         {
-            if (depth == steps.Count)
+            if (depth == segments.Count)
             {
                 return value;
             }
 
-            if (int.TryParse(steps[depth].Groups[1].Value, CultureInfo.InvariantCulture, out var index) && index <= MaxIndex)
+            if (
+                int.TryParse(segments[depth].Groups[1].Value, CultureInfo.InvariantCulture, out var index)
+                && index <= MaxListIndex
+            )
             {
-                List<Value> items = [.. into.Items, .. Enumerable.Repeat(Value.Null, Math.Max(0, index + 1 - into.Items.Count))];
-                items[index] = Into(items[index], depth + 1);
+                List<Value> items =
+                [
+                    .. container.Items,
+                    .. Enumerable.Repeat(Value.Null, Math.Max(0, index + 1 - container.Items.Count)),
+                ];
+                items[index] = StoreIn(items[index], depth + 1);
                 return new(items);
             }
 
-            var (map, key) = (into.Entries, Unescape(steps[depth].Value));
-            map[key] = Into(into[key], depth + 1);
+            var (map, key) = (container.Entries, Unescape(segments[depth].Value));
+            map[key] = StoreIn(container[key], depth + 1);
             return map;
         }
     }
 
-    private static object? Typed(string text, bool asText) =>
+    private static object? ParseScalarOrList(string text, bool asText) =>
         text is ['{', .. var items, '}']
-            ? items.Split(',').Select(item => new Value(Scalar(item, asText))).ToList()
-            : Scalar(text, asText);
+            ? items.Split(',').Select(item => new Value(ParseScalar(item, asText))).ToList()
+            : ParseScalar(text, asText);
 
-    private static object? Scalar(string text, bool asText)
+    private static object? ParseScalar(string text, bool asText)
     {
         if (asText)
         {
@@ -134,17 +150,17 @@ internal static partial class HelmValues
         return Unescape(text);
     }
 
-    private static string Unescape(string text) => Escape().Replace(text, "$1");
+    private static string Unescape(string text) => EscapeSequenceRegex().Replace(text, "$1");
 
     [GeneratedRegex(@"((?:\\.|[^=,\\])+)(?:=(\{[^}]*\}|(?:\\.|[^,\\])*))?")]
-    private static partial Regex Assignment();
+    private static partial Regex AssignmentRegex();
 
     [GeneratedRegex(@"\[([0-9]+)\]|(?:\\.|[^.\[\\])+")]
-    private static partial Regex Step();
+    private static partial Regex PathSegmentRegex();
 
     [GeneratedRegex(@",(?=[\w.\[\]-]+=)")]
-    private static partial Regex BetweenAssignments();
+    private static partial Regex AssignmentSeparatorRegex();
 
     [GeneratedRegex(@"\\(.)")]
-    private static partial Regex Escape();
+    private static partial Regex EscapeSequenceRegex();
 }

@@ -7,18 +7,18 @@ namespace Spof.Manifests.Kubernetes.Kustomize;
 internal abstract record MergeKeys
 {
     /// <summary>Gets the merge keys of the built-in Kubernetes API, applied to any kind.</summary>
-    public static MergeKeys Usual { get; } = new ByField(null);
+    public static MergeKeys BuiltIn { get; } = new BuiltInMergeKeys(null);
 
     /// <summary>Returns the default merge keys of an object. Kustomize has none for custom resources.</summary>
-    public static MergeKeys Of(Value item) =>
+    public static MergeKeys GetForObject(Value item) =>
         !item.Group.Contains('.')
         || (item.Group.EndsWith(".k8s.io", StringComparison.Ordinal) && item.Group != "gateway.networking.k8s.io")
-            ? Usual
-            : new BySchema(Value.Null, Value.Null);
+            ? BuiltIn
+            : new SchemaMergeKeys(Value.Null, Value.Null);
 
     /// <summary>Returns the merge keys from an OpenAPI schema, which replaces the defaults even for built-in kinds.</summary>
-    public static MergeKeys Of(Value item, Value schema) =>
-        new BySchema(
+    public static MergeKeys GetForObject(Value item, Value schema) =>
+        new SchemaMergeKeys(
             schema["definitions"],
             schema["definitions"]
                 .Entries.Values.FirstOrDefault(
@@ -29,20 +29,20 @@ internal abstract record MergeKeys
                 )
         );
 
-    public abstract MergeKeys Below(string field);
+    public abstract MergeKeys GetFieldKeys(string field);
 
     /// <summary>Returns the merge keys that apply inside the items of this list.</summary>
-    public abstract MergeKeys OfItems();
+    public abstract MergeKeys GetItemKeys();
 
-    public abstract string? KeyOf(List<Value> items);
+    public abstract string? GetListMergeKey(List<Value> items);
 
-    private sealed record ByField(string? Field) : MergeKeys
+    private sealed record BuiltInMergeKeys(string? Field) : MergeKeys
     {
-        public override MergeKeys Below(string field) => new ByField(field);
+        public override MergeKeys GetFieldKeys(string field) => new BuiltInMergeKeys(field);
 
-        public override MergeKeys OfItems() => Usual;
+        public override MergeKeys GetItemKeys() => BuiltIn;
 
-        public override string? KeyOf(List<Value> items) =>
+        public override string? GetListMergeKey(List<Value> items) =>
             Field switch
             {
                 "containers"
@@ -62,21 +62,21 @@ internal abstract record MergeKeys
             };
     }
 
-    private sealed record BySchema(Value Definitions, Value Type) : MergeKeys
+    private sealed record SchemaMergeKeys(Value Definitions, Value Type) : MergeKeys
     {
-        private Value Resolved => Type["$ref"].Text is { } reference ? Definitions[reference.Split('/')[^1]] : Type;
+        private Value ResolvedType => Type["$ref"].Text is { } reference ? Definitions[reference.Split('/')[^1]] : Type;
 
-        public override MergeKeys Below(string field) =>
+        public override MergeKeys GetFieldKeys(string field) =>
             this with
             {
-                Type = Resolved["properties"][field].Or(Resolved["additionalProperties"]),
+                Type = ResolvedType["properties"][field].DefaultIfNull(ResolvedType["additionalProperties"]),
             };
 
-        public override MergeKeys OfItems() => this with { Type = Resolved["items"] };
+        public override MergeKeys GetItemKeys() => this with { Type = ResolvedType["items"] };
 
-        public override string? KeyOf(List<Value> items) =>
-            Resolved["x-kubernetes-patch-strategy"].Text?.Split(',').Contains("merge") == true
-                ? Resolved["x-kubernetes-patch-merge-key"].Text
+        public override string? GetListMergeKey(List<Value> items) =>
+            ResolvedType["x-kubernetes-patch-strategy"].Text?.Split(',').Contains("merge") == true
+                ? ResolvedType["x-kubernetes-patch-merge-key"].Text
                 : null;
     }
 }

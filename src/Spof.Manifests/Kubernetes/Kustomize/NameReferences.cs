@@ -8,7 +8,7 @@ internal static class NameReferences
     /// <summary>
     /// The fields that hold an object name, indexed by the key of their parent map. A null kind means that the map specifies it.
     /// </summary>
-    private static readonly ILookup<string, (string Under, string Key, string? Kind)> BuiltIn = new (
+    private static readonly ILookup<string, (string Under, string Key, string? Kind)> BuiltInReferencesByParentKey = new (
         string Under,
         string Key,
         string? Kind
@@ -38,7 +38,7 @@ internal static class NameReferences
     /// <param name="configured">
     /// The <c>nameReference</c> entries. Without one, references in custom resources are not updated.
     /// </param>
-    public static void Update(List<Resource> resources, IEnumerable<Value> configured)
+    public static void Update(List<KustomizeResource> resources, IEnumerable<Value> configured)
     {
         var renamed = resources
             .SelectMany(r => r.ListIds().Where(id => id.Name != r.Node.Name), (r, id) => (Old: (r.Kind, id.Name), r.Node))
@@ -48,11 +48,11 @@ internal static class NameReferences
         {
             if (!resource.Node.Group.Contains('.') || resource.Kind == "Ingress")
             {
-                resource.VisitMaps(resource.Node, (under, map) =>
+                resource.VisitMaps(resource.Node, (parentKey, map) =>
                 {
-                    foreach (var (_, key, kind) in BuiltIn[under])
+                    foreach (var (_, key, kind) in BuiltInReferencesByParentKey[parentKey])
                     {
-                        Follow(Field.InMap(map, key), kind ?? map.ObjectKind);
+                        UpdateReference(WritableField.FromMapEntry(map, key), kind ?? map.ObjectKind);
                     }
                 });
             }
@@ -64,48 +64,48 @@ internal static class NameReferences
                 )
             )
             {
-                Fields.BySpec(resource.Node, spec["path"].Text ?? "").ForEach(field => Follow(field, kind));
+                FieldPaths.FindByFieldSpec(resource.Node, spec["path"].Text ?? "").ForEach(field => UpdateReference(field, kind));
             }
 
-            void Follow(Field field, string kind)
+            void UpdateReference(WritableField field, string kind)
             {
-                var ns = KindCatalog.IsClusterWide(kind) ? "default" : resource.Node.Namespace;
+                var ns = KubernetesKindCatalog.IsClusterScoped(kind) ? "default" : resource.Node.Namespace;
                 if (
                     field.Value.Text is { } name
                     && !present.Contains((kind, name, ns))
-                    && renamed[(kind, name)].FirstOrDefault(o => o.Namespace == ns) is { } meant
+                    && renamed[(kind, name)].FirstOrDefault(o => o.Namespace == ns) is { } target
                 )
                 {
-                    field.SetText(meant.Name);
+                    field.SetText(target.Name);
                 }
             }
         }
     }
 
     /// <summary>Returns a gap for each environment variable or setting that still uses a Service's old name.</summary>
-    public static IEnumerable<Gap> DeadLinks(List<Resource> resources)
+    public static IEnumerable<Gap> FindStaleHostNames(List<KustomizeResource> resources)
     {
         var services = resources.FindAll(r => r.Kind == "Service");
-        var gone = services
-            .SelectMany(s => s.Earlier, (s, id) => (Old: id.Name, New: s.Node.Name))
+        var newNamesByOldName = services
+            .SelectMany(s => s.PreviousIds, (s, id) => (Old: id.Name, New: s.Node.Name))
             .ExceptBy(services.Select(s => s.Node.Name), s => s.Old)
             .ToDictionary();
-        return from resource in gone.Count == 0 ? [] : resources
+        return from resource in newNamesByOldName.Count == 0 ? [] : resources
             from setting in GetSettings(resource)
             from endpoint in SettingFactory.Create(setting.Key, setting.Value.Text ?? "", []).Endpoints
-            where gone.ContainsKey(endpoint.Host) && setting.Value.At is not null
+            where newNamesByOldName.ContainsKey(endpoint.Host) && setting.Value.At is not null
             select new Gap(
                 setting.Value.At!,
-                $"Kustomize renames the Service '{endpoint.Host}' to '{gone[endpoint.Host]}', but not the host in this value.",
+                $"Kustomize renames the Service '{endpoint.Host}' to '{newNamesByOldName[endpoint.Host]}', but not the host in this value.",
                 GapKind.Error
             );
     }
 
-    private static IEnumerable<(string Key, Value Value)> GetSettings(Resource resource) =>
+    private static IEnumerable<(string Key, Value Value)> GetSettings(KustomizeResource resource) =>
         resource.Kind == "ConfigMap"
             ? resource.Node["data"].Entries.Select(e => (e.Key, e.Value))
-            : Fields
-                .BySpec(resource.Node, "spec/template/spec/containers/env")
+            : FieldPaths
+                .FindByFieldSpec(resource.Node, "spec/template/spec/containers/env")
                 .SelectMany(f => f.Value.Items)
                 .Select(e => (Key: e["name"].Text ?? "", Value: e["value"]));
 }

@@ -3,42 +3,44 @@ namespace Spof.Manifests.Proxies.Apache;
 /// <summary>Reads Apache httpd <c>ProxyPass</c> directives and their balancers (mod_proxy, mod_proxy_balancer).</summary>
 internal sealed class ApacheConfigParser : IProxyConfigParser
 {
-    private const string Balancer = "balancer://";
+    private const string BalancerScheme = "balancer://";
 
     public string Format => "apache";
 
-    public bool Claims(string fileName, string text) =>
+    public bool CanParse(string fileName, string text) =>
         fileName.EndsWith(".conf", StringComparison.Ordinal)
         && text.Split('\n').Any(l => l.TrimStart().StartsWith("ProxyPass", StringComparison.OrdinalIgnoreCase));
 
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        var lines = LinesOf(collector).ToList();
+        var lines = ReadDirectives(collector).ToList();
         var (port, host) = (default(int?), default(string));
         foreach (var line in lines)
         {
             switch (line.Words)
             {
                 case ["<virtualhost" or "</virtualhost", ..]:
-                    (port, host) = (BackendAddress.ListenPort(line.Words[^1]), null);
+                    (port, host) = (ProxyAddressParser.ParseListenPort(line.Words[^1]), null);
                     break;
                 case ["servername", var name] when port is not null:
                     host = name;
                     break;
                 case ["proxypass" or "proxypassmatch", .. var arguments]
-                    when Array.FindIndex(arguments, a => a.Contains("://", StringComparison.Ordinal)) is >= 0 and var to:
-                    var (path, url) = (to == 0 ? line.Section : arguments[0], arguments[to]);
-                    var ofBalancer = lines.FindAll(l => BalancerOf(url) is { } named && BalancerOf(l.Section) == named);
-                    var backends = BalancerOf(url) is null
-                        ? [collector.Backend(url, isBackup: false, line.At)]
-                        : ofBalancer
+                    when Array.FindIndex(arguments, a => a.Contains("://", StringComparison.Ordinal)) is >= 0 and var urlIndex:
+                    var (path, url) = (urlIndex == 0 ? line.Section : arguments[0], arguments[urlIndex]);
+                    var balancerLines = lines.FindAll(l =>
+                        GetBalancerName(url) is { } named && GetBalancerName(l.Section) == named
+                    );
+                    var backends = GetBalancerName(url) is null
+                        ? [collector.CreateBackend(url, isBackup: false, line.At)]
+                        : balancerLines
                             .FindAll(l => l.Words is ["balancermember", _, ..])
-                            .ConvertAll(l => collector.Backend(l.Words[1], l.Words.Contains("status=+H"), l.At));
+                            .ConvertAll(l => collector.CreateBackend(l.Words[1], l.Words.Contains("status=+H"), l.At));
                     var unknownReason =
                         backends.Count == 0 || backends.Contains(null) ? "its addresses are not in this file" : null;
-                    var sentPath = url.Split('/', 4) is [_, _, _, var sent] ? RewrittenPath.Start("/" + sent) : "/";
-                    var settingNames = ofBalancer
+                    var sentPath = url.Split('/', 4) is [_, _, _, var sent] ? RewrittenPath.GetConstantPrefix("/" + sent) : "/";
+                    var settingNames = balancerLines
                         .Append(line)
                         .SelectMany(l => l.Words)
                         .Select(w => w.Split('=')[0].ToLowerInvariant());
@@ -51,7 +53,7 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
                         line.At,
                         $"ProxyPass {path}",
                         sentPath: sentPath,
-                        weakness: backends.Count < 2 ? null : FailoverOf([.. settingNames])
+                        weakness: backends.Count < 2 ? null : FindFailoverWeakness([.. settingNames])
                     );
                     break;
             }
@@ -60,27 +62,27 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
         return collector.ToRoutes();
     }
 
-    private static Weakness? FailoverOf(HashSet<string> settings) =>
+    private static Weakness? FindFailoverWeakness(HashSet<string> settings) =>
         settings.Contains("hcmethod") || settings.Contains("hctemplate")
             ? null
-            : BackendFailover.Partial(
+            : BackendFailover.CreatePartialFailoverWeakness(
                 "Apache",
                 settings.Contains("failontimeout"),
                 settings.Contains("failonstatus"),
-                BackendFailover.HealthCheck("Set 'hcmethod=GET' and 'hcuri' on each 'BalancerMember'.")
+                BackendFailover.CreateHealthCheckFix("Set 'hcmethod=GET' and 'hcuri' on each 'BalancerMember'.")
             );
 
-    private static string? BalancerOf(string? url) =>
-        url?.StartsWith(Balancer, StringComparison.Ordinal) == true ? url[Balancer.Length..].Split('/')[0] : null;
+    private static string? GetBalancerName(string? url) =>
+        url?.StartsWith(BalancerScheme, StringComparison.Ordinal) == true ? url[BalancerScheme.Length..].Split('/')[0] : null;
 
     /// <summary>Returns each directive, with a lowercase name and the argument of its <c>Proxy</c> or <c>Location</c>.</summary>
-    private static IEnumerable<(string[] Words, string? Section, SourcePosition At)> LinesOf(RouteCollector collector)
+    private static IEnumerable<(string[] Words, string? Section, SourcePosition At)> ReadDirectives(RouteCollector collector)
     {
         string? section = null;
         foreach (var (number, text) in collector.Source.Text.Split('\n').Index())
         {
             if (
-                collector.Expand(text).Text.Split([' ', '\t', '\r', '"', '>'], StringSplitOptions.RemoveEmptyEntries)
+                collector.ExpandVariables(text).Text.Split([' ', '\t', '\r', '"', '>'], StringSplitOptions.RemoveEmptyEntries)
                 is [_, ..] words
             )
             {
@@ -91,7 +93,7 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
                     ["</proxy" or "</location", ..] => null,
                     _ => section,
                 };
-                yield return (words, section, collector.Source.Origin.Within(number + 1, 1));
+                yield return (words, section, collector.Source.Origin.OffsetBy(number + 1, 1));
             }
         }
     }

@@ -9,9 +9,9 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
 
     public string Format => "caddy";
 
-    public bool Claims(string fileName, string text)
+    public bool CanParse(string fileName, string text)
     {
-        var name = RootedPath.FileName(fileName);
+        var name = RepositoryPath.GetFileName(fileName);
         return name.StartsWith("Caddyfile", StringComparison.OrdinalIgnoreCase)
             || name.EndsWith(".caddy", StringComparison.OrdinalIgnoreCase);
     }
@@ -19,32 +19,32 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        new Reading(collector, CaddyLine.Split(source.Text, source.Origin)).Run();
+        new CaddyfileReader(collector, CaddyLine.ParseLines(source.Text, source.Origin)).ReadSites();
         return collector.ToRoutes();
     }
 
-    private sealed class Reading(RouteCollector collector, IReadOnlyList<CaddyLine> lines)
+    private sealed class CaddyfileReader(RouteCollector collector, IReadOnlyList<CaddyLine> lines)
     {
-        private readonly Dictionary<string, string> _matchers = new(StringComparer.Ordinal);
-        private int _at;
+        private readonly Dictionary<string, string> _pathsByMatcherName = new(StringComparer.Ordinal);
+        private int _lineIndex;
         private string? _host;
         private int? _port;
 
-        public void Run()
+        public void ReadSites()
         {
-            while (_at < lines.Count)
+            while (_lineIndex < lines.Count)
             {
-                var line = lines[_at++];
-                if (!line.Opens || _host is not null || _port is not null)
+                var line = lines[_lineIndex++];
+                if (!line.IsBlockStart || _host is not null || _port is not null)
                 {
                     // A file with a single site can omit the braces. Its first line is then the site address.
                     if (_host is null && _port is null && line.Words.Length > 0 && !IsDirective(line.Words[0]))
                     {
-                        Site(line.Words);
+                        ReadSiteAddress(line.Words);
                     }
                     else
                     {
-                        Directive(line, null, 0);
+                        ReadDirective(line, null, 0);
                     }
 
                     continue;
@@ -56,10 +56,10 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                     continue;
                 }
 
-                _matchers.Clear();
-                Site(line.Words);
-                Block(null, 1);
-                if (_at >= lines.Count && !lines[^1].Closes)
+                _pathsByMatcherName.Clear();
+                ReadSiteAddress(line.Words);
+                ReadBlock(null, 1);
+                if (_lineIndex >= lines.Count && !lines[^1].IsBlockEnd)
                 {
                     collector.AddGap(new Gap(line.At, "caddy: block has no closing brace", GapKind.Error));
                 }
@@ -69,15 +69,15 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             }
         }
 
-        private void Site(string[] addresses)
+        private void ReadSiteAddress(string[] addresses)
         {
-            var address = BackendAddress.Parse(addresses[0].TrimEnd(','));
-            var text = collector.Expand(addresses[0].TrimEnd(',')).Text;
+            var address = ProxyAddressParser.Parse(addresses[0].TrimEnd(','));
+            var text = collector.ExpandVariables(addresses[0].TrimEnd(',')).Text;
             var isPortOnly = text.StartsWith(':');
             _host = isPortOnly || addresses.Length > 1 ? null : address?.Host;
             if (isPortOnly)
             {
-                _port = BackendAddress.ListenPort(text);
+                _port = ProxyAddressParser.ParseListenPort(text);
             }
             else if (addresses.Length > 1 || address is null)
             {
@@ -89,12 +89,12 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             }
         }
 
-        private void Block(string? path, int depth)
+        private void ReadBlock(string? path, int depth)
         {
-            while (_at < lines.Count)
+            while (_lineIndex < lines.Count)
             {
-                var line = lines[_at++];
-                if (line.Closes)
+                var line = lines[_lineIndex++];
+                if (line.IsBlockEnd)
                 {
                     return;
                 }
@@ -102,40 +102,40 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 if (depth > MaxDepth)
                 {
                     collector.AddGap(new Gap(line.At, $"caddy: blocks nest deeper than {MaxDepth} levels", GapKind.Error));
-                    _at = lines.Count;
+                    _lineIndex = lines.Count;
                     return;
                 }
 
-                Directive(line, path, depth);
+                ReadDirective(line, path, depth);
             }
         }
 
-        private void Directive(CaddyLine line, string? path, int depth)
+        private void ReadDirective(CaddyLine line, string? path, int depth)
         {
             switch (line.Words)
             {
-                case [['@', ..] name, "path", .. var patterns] when !line.Opens && patterns.Length > 0:
-                    _matchers[name] = patterns[0];
+                case [['@', ..] name, "path", .. var patterns] when !line.IsBlockStart && patterns.Length > 0:
+                    _pathsByMatcherName[name] = patterns[0];
                     break;
-                case [['@', ..] name] when line.Opens:
-                    Matcher(name);
+                case [['@', ..] name] when line.IsBlockStart:
+                    ReadNamedMatcher(name);
                     break;
                 case ["reverse_proxy", .. var arguments]:
-                    ReverseProxy(line, arguments, path);
+                    ReadReverseProxy(line, arguments, path);
                     break;
-                case ["handle" or "handle_path" or "route", .. var arguments] when line.Opens:
-                    Block(Matched(arguments, out _) ?? path, depth + 1);
+                case ["handle" or "handle_path" or "route", .. var arguments] when line.IsBlockStart:
+                    ReadBlock(ResolvePathMatcher(arguments, out _) ?? path, depth + 1);
                     break;
                 case ["file_server" or "respond" or "redir", ..]:
-                    collector.AddOwnPort(_port);
-                    if (line.Opens)
+                    collector.AddSelfServedPort(_port);
+                    if (line.IsBlockStart)
                     {
                         SkipBlock();
                     }
 
                     break;
                 default:
-                    if (line.Opens)
+                    if (line.IsBlockStart)
                     {
                         SkipBlock();
                     }
@@ -144,35 +144,35 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             }
         }
 
-        private void Matcher(string name)
+        private void ReadNamedMatcher(string name)
         {
-            while (_at < lines.Count && !lines[_at].Closes)
+            while (_lineIndex < lines.Count && !lines[_lineIndex].IsBlockEnd)
             {
-                if (lines[_at].Words is ["path", var pattern, ..])
+                if (lines[_lineIndex].Words is ["path", var pattern, ..])
                 {
-                    _matchers[name] = pattern;
+                    _pathsByMatcherName[name] = pattern;
                 }
 
-                if (lines[_at++].Opens)
+                if (lines[_lineIndex++].IsBlockStart)
                 {
                     SkipBlock();
                 }
             }
 
-            _at++;
+            _lineIndex++;
         }
 
-        private void ReverseProxy(CaddyLine line, string[] arguments, string? outer)
+        private void ReadReverseProxy(CaddyLine line, string[] arguments, string? enclosingPath)
         {
-            var path = Matched(arguments, out var taken) ?? outer;
-            var upstreams = arguments[taken..].ToList();
+            var path = ResolvePathMatcher(arguments, out var consumedCount) ?? enclosingPath;
+            var upstreams = arguments[consumedCount..].ToList();
             string? reason = null;
-            var first = _at;
-            if (line.Opens)
+            var first = _lineIndex;
+            if (line.IsBlockStart)
             {
-                while (_at < lines.Count && !lines[_at].Closes)
+                while (_lineIndex < lines.Count && !lines[_lineIndex].IsBlockEnd)
                 {
-                    var inner = lines[_at++];
+                    var inner = lines[_lineIndex++];
                     if (inner.Words is ["to", .. var more])
                     {
                         upstreams.AddRange(more);
@@ -182,20 +182,20 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                         reason = "the upstreams are discovered at run time";
                     }
 
-                    if (inner.Opens)
+                    if (inner.IsBlockStart)
                     {
                         SkipBlock();
                     }
                 }
 
-                _at++;
+                _lineIndex++;
             }
 
             var backends = new List<BackendDeclaration>();
             foreach (var upstream in upstreams)
             {
-                var address = collector.Expand(CaddyLine.ShellStyle(upstream));
-                if (collector.Backend(address.Text, isBackup: false, line.At) is { } backend)
+                var address = collector.ExpandVariables(CaddyLine.ToShellVariables(upstream));
+                if (collector.CreateBackend(address.Text, isBackup: false, line.At) is { } backend)
                 {
                     backends.Add(backend);
                 }
@@ -206,18 +206,18 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             }
 
             var settings = lines
-                .Take(first.._at)
+                .Take(first.._lineIndex)
                 .Select(l => l.Words)
                 .Where(words => words.Length > 0)
                 .ToLookup(words => words[0], StringComparer.Ordinal);
-            var weakness = backends.Count < 2 ? null : FailoverOf(settings);
-            var asksFirstAlone =
+            var weakness = backends.Count < 2 ? null : FindFailoverWeakness(settings);
+            var usesOnlyFirstBackend =
                 weakness?.Kind == WeaknessKind.NoFailover && settings["lb_policy"].Any(words => words is [_, "first", ..]);
             collector.AddRoute(
                 _port,
                 _host,
                 path,
-                asksFirstAlone ? backends[..1] : backends,
+                usesOnlyFirstBackend ? backends[..1] : backends,
                 reason,
                 line.At,
                 "reverse_proxy",
@@ -225,10 +225,10 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             );
         }
 
-        private static Weakness? FailoverOf(ILookup<string, string[]> settings)
+        private static Weakness? FindFailoverWeakness(ILookup<string, string[]> settings)
         {
-            var fix = BackendFailover.HealthCheck("Add 'health_uri' and 'lb_try_duration' to 'reverse_proxy'.");
-            var remembers = settings.Contains("fail_duration");
+            var fix = BackendFailover.CreateHealthCheckFix("Add 'health_uri' and 'lb_try_duration' to 'reverse_proxy'.");
+            var remembersFailures = settings.Contains("fail_duration");
 
             // Each retry selects again. A sticky policy picks the same upstream, and a few random picks can all hit the failed
             // one.
@@ -246,31 +246,31 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 return null;
             }
 
-            if (!remembers && !triesAnother)
+            if (!remembersFailures && !triesAnother)
             {
-                return BackendFailover.None("Caddy", fix);
+                return BackendFailover.CreateNoFailoverWeakness("Caddy", fix);
             }
 
-            return BackendFailover.Partial(
+            return BackendFailover.CreatePartialFailoverWeakness(
                 "Caddy",
-                remembers && settings.Contains("response_header_timeout"),
-                remembers && settings.Contains("unhealthy_status"),
+                remembersFailures && settings.Contains("response_header_timeout"),
+                remembersFailures && settings.Contains("unhealthy_status"),
                 fix
             );
         }
 
-        private string? Matched(string[] arguments, out int taken)
+        private string? ResolvePathMatcher(string[] arguments, out int consumedCount)
         {
-            taken = 0;
+            consumedCount = 0;
             if (arguments is not [var first, ..] || first.Length == 0 || (first[0] is not ('/' or '@') && first != "*"))
             {
                 return null;
             }
 
-            taken = 1;
+            consumedCount = 1;
             return first switch
             {
-                ['@', ..] => _matchers.GetValueOrDefault(first),
+                ['@', ..] => _pathsByMatcherName.GetValueOrDefault(first),
                 "*" => null,
                 _ => first,
             };
@@ -278,14 +278,14 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
 
         private void SkipBlock()
         {
-            for (var depth = 1; _at < lines.Count && depth > 0; _at++)
+            for (var depth = 1; _lineIndex < lines.Count && depth > 0; _lineIndex++)
             {
-                if (lines[_at].Opens)
+                if (lines[_lineIndex].IsBlockStart)
                 {
                     depth++;
                 }
 
-                if (lines[_at].Closes)
+                if (lines[_lineIndex].IsBlockEnd)
                 {
                     depth--;
                 }

@@ -5,12 +5,12 @@ namespace Spof.Manifests.Proxies.Caddy;
 
 /// <summary>Represents one line of a Caddyfile.</summary>
 /// <param name="Words">The words, excluding the brace.</param>
-/// <param name="Opens">Whether the line ends with an opening brace.</param>
-/// <param name="Closes">Whether the line is a closing brace.</param>
+/// <param name="IsBlockStart">Whether the line ends with an opening brace.</param>
+/// <param name="IsBlockEnd">Whether the line is a closing brace.</param>
 /// <param name="At">The location of the line.</param>
-internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, SourcePosition At)
+internal sealed record CaddyLine(string[] Words, bool IsBlockStart, bool IsBlockEnd, SourcePosition At)
 {
-    public static List<CaddyLine> Split(string text, SourcePosition origin)
+    public static List<CaddyLine> ParseLines(string text, SourcePosition origin)
     {
         var lines = new List<CaddyLine>();
         var number = 0;
@@ -29,10 +29,10 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
                 continue;
             }
 
-            var at = origin.Within(number, line.Length - line.AsSpan().TrimStart().Length + 1);
+            var at = origin.OffsetBy(number, line.Length - line.AsSpan().TrimStart().Length + 1);
             var opens = trimmed == "{" || trimmed.EndsWith(" {", StringComparison.Ordinal);
             var content = opens ? trimmed[..^1] : trimmed;
-            var words = trimmed == "}" ? [] : CommandWords.Split(content);
+            var words = trimmed == "}" ? [] : CommandLineTokenizer.Split(content);
             lines.Add(new CaddyLine([.. words], opens, trimmed == "}", at));
         }
 
@@ -42,7 +42,7 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
     /// <summary>
     /// Converts environment placeholders (<c>{$NAME}</c>, <c>{$NAME:default}</c>, <c>{env.NAME}</c>) to shell syntax.
     /// </summary>
-    public static string ShellStyle(string text)
+    public static string ToShellVariables(string text)
     {
         var result = new StringBuilder(text.Length);
         var at = 0;
@@ -53,13 +53,13 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
         )
         {
             var name = text.AsSpan((open + 1)..close);
-            var length = name switch
+            var prefixLength = name switch
             {
                 ['$', ..] => 1,
                 ['e', 'n', 'v', '.', ..] => 4,
                 _ => 0,
             };
-            if (length == 0)
+            if (prefixLength == 0)
             {
                 break;
             }
@@ -67,7 +67,7 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
             result
                 .Append(text, at, open - at)
                 .Append("${")
-                .Append(name[length..].ToString().Replace(":", ":-", StringComparison.Ordinal))
+                .Append(name[prefixLength..].ToString().Replace(":", ":-", StringComparison.Ordinal))
                 .Append('}');
             at = close + 1;
         }

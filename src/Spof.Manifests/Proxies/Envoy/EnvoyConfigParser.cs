@@ -7,7 +7,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
 {
     public string Format => "envoy";
 
-    public bool Claims(string fileName, string text) =>
+    public bool CanParse(string fileName, string text) =>
         (
             fileName.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase)
             || fileName.EndsWith(".yml", StringComparison.OrdinalIgnoreCase)
@@ -20,19 +20,19 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         var yaml = YamlReader.Read(source.Origin.Path, source.Text);
         foreach (var error in yaml.Errors)
         {
-            collector.AddGap(new Gap(source.Origin.Within(error.At.Line, error.At.Column), error.Message, GapKind.Error));
+            collector.AddGap(new Gap(source.Origin.OffsetBy(error.At.Line, error.At.Column), error.Message, GapKind.Error));
         }
 
         foreach (var document in yaml.Documents)
         {
             if (document["static_resources"] is { } resources)
             {
-                new Bootstrap(collector, resources).Read();
+                new EnvoyStaticResourcesReader(collector, resources).Read();
             }
 
             if (document["dynamic_resources"] is { } dynamic)
             {
-                var at = source.Origin.Within(dynamic.Line, dynamic.Column);
+                var at = source.Origin.OffsetBy(dynamic.Line, dynamic.Column);
                 collector.AddGap(new Gap(at, "envoy: listeners and clusters that a control plane delivers are not in the file"));
             }
         }
@@ -40,7 +40,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         return collector.ToRoutes();
     }
 
-    private sealed class Bootstrap(RouteCollector collector, YamlNode resources)
+    private sealed class EnvoyStaticResourcesReader(RouteCollector collector, YamlNode resources)
     {
         private readonly Dictionary<string, YamlNode> _clusters = new(StringComparer.Ordinal);
 
@@ -56,7 +56,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
 
             foreach (var listener in resources["listeners"]?.Items ?? [])
             {
-                var port = Port(listener.Find("address", "socket_address", "port_value"));
+                var port = ReadPort(listener.Find("address", "socket_address", "port_value"));
                 var filters = (listener["filter_chains"]?.Items ?? []).SelectMany(c => c["filters"]?.Items ?? []);
                 foreach (var filter in filters)
                 {
@@ -68,21 +68,29 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
 
                     if (settings["route_config"] is { } routes)
                     {
-                        Routes(routes, port);
+                        ReadRouteConfig(routes, port);
                     }
                     else if (settings["rds"] is { } delivered)
                     {
-                        collector.AddRoute(port, null, null, [], "a control plane delivers the routes", At(delivered), "rds");
+                        collector.AddRoute(
+                            port,
+                            null,
+                            null,
+                            [],
+                            "a control plane delivers the routes",
+                            GetPosition(delivered),
+                            "rds"
+                        );
                     }
                     else if (settings["cluster"] is not null || settings["weighted_clusters"] is not null)
                     {
-                        AddListener(port, null, null, settings, At(settings));
+                        AddClusterRoute(port, null, null, settings, GetPosition(settings));
                     }
                 }
             }
         }
 
-        private void Routes(YamlNode config, int? port)
+        private void ReadRouteConfig(YamlNode config, int? port)
         {
             foreach (var virtualHost in config["virtual_hosts"]?.Items ?? [])
             {
@@ -98,17 +106,17 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                         ?? match?.Find("safe_regex", "regex")?.Text;
                     if (route["route"] is { } action)
                     {
-                        AddListener(port, host, path, action, At(route), ClientOf(action, virtualHost));
+                        AddClusterRoute(port, host, path, action, GetPosition(route), ReadResilience(action, virtualHost));
                     }
                     else
                     {
-                        collector.AddOwnPort(port);
+                        collector.AddSelfServedPort(port);
                     }
                 }
             }
         }
 
-        private void AddListener(
+        private void AddClusterRoute(
             int? port,
             string? host,
             string? path,
@@ -133,7 +141,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             {
                 if (_clusters.TryGetValue(name, out var cluster))
                 {
-                    reason ??= Endpoints(cluster, backends);
+                    reason ??= AddClusterEndpoints(cluster, backends);
                 }
                 else
                 {
@@ -143,7 +151,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
 
             var weakness =
                 reason is null && backends.Count > 0 && names is [var only]
-                    ? FailoverOf(_clusters[only], action, client, backends)
+                    ? FindFailoverWeakness(_clusters[only], action, client, backends)
                     : null;
             collector.AddRoute(
                 port,
@@ -165,47 +173,49 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         /// Without either, every endpoint counts as healthy. Based on Envoy's documentation (health checking, outlier detection,
         /// priority levels); not measured.
         /// </remarks>
-        private static Weakness? FailoverOf(
+        private static Weakness? FindFailoverWeakness(
             YamlNode cluster,
             YamlNode action,
             Resilience? client,
             List<BackendDeclaration> backends
         )
         {
-            var fix = BackendFailover.HealthCheck("Add 'health_checks' or 'outlier_detection' to the cluster.");
+            var fix = BackendFailover.CreateHealthCheckFix("Add 'health_checks' or 'outlier_detection' to the cluster.");
             if (cluster["health_checks"] is not null || cluster["outlier_detection"] is not null)
             {
                 return null;
             }
 
-            var canRetry = client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1;
+            var canRetry = client?.HasRetry == true || action["max_connect_attempts"]?.IntegerValue > 1;
             return backends.Count == 1 || (canRetry && backends.Count(b => !b.IsBackup) > 1)
-                ? BackendFailover.Partial("Envoy", noticesFrozen: false, noticesErrors: false, fix)
-                : BackendFailover.None("Envoy", fix);
+                ? BackendFailover.CreatePartialFailoverWeakness("Envoy", detectsHangs: false, detectsErrors: false, fix)
+                : BackendFailover.CreateNoFailoverWeakness("Envoy", fix);
         }
 
         /// <summary>Reads the timeout and retries of a route (config.route.v3.RouteAction).</summary>
         /// <remarks>The defaults are 15 seconds and no retries. A timeout of 0 disables the timeout.</remarks>
-        private Resilience ClientOf(YamlNode action, YamlNode virtualHost)
+        private Resilience ReadResilience(YamlNode action, YamlNode virtualHost)
         {
             const double DefaultSeconds = 15;
             var timeout = action["timeout"];
             var retry = action["retry_policy"] ?? virtualHost["retry_policy"];
             var total = timeout is null ? DefaultSeconds : ParseRouteTimeout(timeout);
-            var single = retry?["per_try_timeout"] is { } perTryTimeout ? DurationText.Seconds(perTryTimeout.Text) : total;
+            var attemptSeconds = retry?["per_try_timeout"] is { } perTryTimeout
+                ? ProxyDurationParser.ParseSeconds(perTryTimeout.Text)
+                : total;
             var evidence = new List<Evidence>();
             if (timeout is not null)
             {
-                evidence.Add(Forwarding.At(At(timeout), $"timeout: {timeout.Text}"));
+                evidence.Add(ProxyResilience.CreateEvidence(GetPosition(timeout), $"timeout: {timeout.Text}"));
             }
 
             if (retry is not null)
             {
-                evidence.Add(Forwarding.At(At(retry), "retry_policy"));
+                evidence.Add(ProxyResilience.CreateEvidence(GetPosition(retry), "retry_policy"));
             }
 
-            return Forwarding.ResilienceOfProxy(
-                single,
+            return ProxyResilience.Create(
+                attemptSeconds,
                 GetMaxAttempts(retry),
                 timeout is null ? "envoy route timeout" : null,
                 evidence,
@@ -215,7 +225,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
 
         private static double? ParseRouteTimeout(YamlNode timeout)
         {
-            var seconds = DurationText.Seconds(timeout.Text);
+            var seconds = ProxyDurationParser.ParseSeconds(timeout.Text);
             return seconds == 0 ? double.PositiveInfinity : seconds;
         }
 
@@ -226,42 +236,42 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 return 1;
             }
 
-            return retryPolicy["num_retries"] is { } count ? count.Integer + 1 : 2;
+            return retryPolicy["num_retries"] is { } count ? count.IntegerValue + 1 : 2;
         }
 
         /// <summary>Adds the endpoints of a cluster. Returns the reason if they cannot be read; otherwise, null.</summary>
-        private string? Endpoints(YamlNode cluster, List<BackendDeclaration> backends)
+        private string? AddClusterEndpoints(YamlNode cluster, List<BackendDeclaration> backends)
         {
             var before = backends.Count;
             string? reason = null;
             foreach (var host in cluster["hosts"]?.Items ?? [])
             {
-                reason ??= Endpoint(host["socket_address"], isBackup: false, backends);
+                reason ??= AddEndpoint(host["socket_address"], isBackup: false, backends);
             }
 
             foreach (var locality in cluster.Find("load_assignment", "endpoints")?.Items ?? [])
             {
-                var isBackup = locality["priority"]?.Integer > 0;
+                var isBackup = locality["priority"]?.IntegerValue > 0;
                 foreach (var endpoint in locality["lb_endpoints"]?.Items ?? [])
                 {
-                    reason ??= Endpoint(endpoint.Find("endpoint", "address", "socket_address"), isBackup, backends);
+                    reason ??= AddEndpoint(endpoint.Find("endpoint", "address", "socket_address"), isBackup, backends);
                 }
             }
 
             return reason ?? (backends.Count == before ? "the endpoints of the cluster are not in the file" : null);
         }
 
-        private string? Endpoint(YamlNode? socket, bool isBackup, List<BackendDeclaration> backends)
+        private string? AddEndpoint(YamlNode? socket, bool isBackup, List<BackendDeclaration> backends)
         {
-            if (socket?["address"]?.Text is not { } written)
+            if (socket?["address"]?.Text is not { } addressText)
             {
                 return "an endpoint of the cluster is not a socket address";
             }
 
-            var address = collector.Expand(written);
-            var port = Port(socket["port_value"]);
+            var address = collector.ExpandVariables(addressText);
+            var port = ReadPort(socket["port_value"]);
             var text = address.Text.Contains(':') ? $"[{address.Text}]" : address.Text;
-            if (collector.Backend(port is null ? text : $"{text}:{port}", isBackup, At(socket)) is not { } backend)
+            if (collector.CreateBackend(port is null ? text : $"{text}:{port}", isBackup, GetPosition(socket)) is not { } backend)
             {
                 return address.UnknownReason ?? "the address of an endpoint cannot be read";
             }
@@ -270,11 +280,11 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             return null;
         }
 
-        private int? Port(YamlNode? node) =>
-            node?.Text is { } text && int.TryParse(collector.Expand(text).Text, out var port) && port is > 0 and < 65536
+        private int? ReadPort(YamlNode? node) =>
+            node?.Text is { } text && int.TryParse(collector.ExpandVariables(text).Text, out var port) && port is > 0 and < 65536
                 ? port
                 : null;
 
-        private SourcePosition At(YamlNode node) => collector.Source.Origin.Within(node.Line, node.Column);
+        private SourcePosition GetPosition(YamlNode node) => collector.Source.Origin.OffsetBy(node.Line, node.Column);
     }
 }

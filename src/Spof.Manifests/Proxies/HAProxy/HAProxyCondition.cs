@@ -7,17 +7,17 @@ namespace Spof.Manifests.Proxies.HAProxy;
 internal sealed class HAProxyCondition
 {
     private readonly bool _isUnless;
-    private readonly List<List<(IReadOnlyList<HAProxyTest> AnyOf, bool IsNot)>> _alternatives =
+    private readonly List<List<(IReadOnlyList<HAProxyAclTest> AnyOf, bool IsNot)>> _alternatives =
     [
         [],
     ];
 
     /// <param name="words">The words after the rule; empty for a rule that always applies.</param>
-    /// <param name="lists">The ACLs by name. An ACL with several lines matches if any line does.</param>
-    public HAProxyCondition(IReadOnlyList<string> words, IReadOnlyDictionary<string, List<HAProxyTest>> lists)
+    /// <param name="accessLists">The ACLs by name. An ACL with several lines matches if any line does.</param>
+    public HAProxyCondition(IReadOnlyList<string> words, IReadOnlyDictionary<string, List<HAProxyAclTest>> accessLists)
     {
         _isUnless = words is ["unless", ..];
-        var isNot = false;
+        var isNegated = false;
         for (var i = 1; i < words.Count; i++)
         {
             var word = words[i];
@@ -29,7 +29,7 @@ internal sealed class HAProxyCondition
 
             if (word.StartsWith('!'))
             {
-                isNot = !isNot;
+                isNegated = !isNegated;
                 word = word[1..];
             }
 
@@ -41,39 +41,42 @@ internal sealed class HAProxyCondition
             if (word == "{")
             {
                 var test = words.Skip(i + 1).TakeWhile(w => w != "}").ToList();
-                Add([HAProxyTest.Parse(test)]);
+                AddTerm([HAProxyAclTest.Parse(test)]);
                 i += test.Count + 1;
             }
             else
             {
-                Add(lists.TryGetValue(word, out var tests) ? tests : [HAProxyTest.Parse([word])]);
+                AddTerm(accessLists.TryGetValue(word, out var tests) ? tests : [HAProxyAclTest.Parse([word])]);
             }
         }
 
-        void Add(IReadOnlyList<HAProxyTest> anyOf)
+        void AddTerm(IReadOnlyList<HAProxyAclTest> anyOf)
         {
-            _alternatives[^1].Add((anyOf, isNot));
-            isNot = false;
+            _alternatives[^1].Add((anyOf, isNegated));
+            isNegated = false;
         }
     }
 
-    public IEnumerable<HAProxyTest> Tests => _alternatives.SelectMany(a => a).SelectMany(t => t.AnyOf);
+    public IEnumerable<HAProxyAclTest> Tests => _alternatives.SelectMany(a => a).SelectMany(t => t.AnyOf);
 
     /// <summary>Gets the backend whose server availability the condition tests, or null.</summary>
-    public string? Watches => Tests.FirstOrDefault(t => t.Subject == TestSubject.Outage)?.Values.FirstOrDefault();
+    public string? MonitoredBackend =>
+        Tests.FirstOrDefault(t => t.Subject == HAProxyAclSubject.BackendAvailability)?.Values.FirstOrDefault();
 
     /// <summary>Returns whether the rule applies to requests for a host and path prefix, or null if it applies to some.</summary>
-    public bool? Applies(string? host, string? path)
+    public bool? Evaluate(string? host, string? path)
     {
-        var holds = Any(
-            _alternatives.Select(a => All(a.Select(t => Not(t.IsNot, Any(t.AnyOf.Select(test => test.Holds(host, path)))))))
+        var holds = CombineWithOr(
+            _alternatives.Select(a =>
+                CombineWithAnd(a.Select(t => NegateIf(t.IsNot, CombineWithOr(t.AnyOf.Select(test => test.Evaluate(host, path))))))
+            )
         );
-        return Not(_isUnless, holds);
+        return NegateIf(_isUnless, holds);
     }
 
-    private static bool? Not(bool isNot, bool? value) => isNot ? !value : value;
+    private static bool? NegateIf(bool shouldNegate, bool? value) => shouldNegate ? !value : value;
 
-    private static bool? Any(IEnumerable<bool?> values) => values.Aggregate((bool?)false, (a, b) => a | b);
+    private static bool? CombineWithOr(IEnumerable<bool?> values) => values.Aggregate((bool?)false, (a, b) => a | b);
 
-    private static bool? All(IEnumerable<bool?> values) => values.Aggregate((bool?)true, (a, b) => a & b);
+    private static bool? CombineWithAnd(IEnumerable<bool?> values) => values.Aggregate((bool?)true, (a, b) => a & b);
 }

@@ -10,9 +10,9 @@ namespace Spof.Manifests.Proxies.HAProxy;
 /// </summary>
 internal sealed partial class HAProxyConfigParser : IProxyConfigParser
 {
-    private static readonly string[] Proxying = ["frontend", "backend", "listen"];
+    private static readonly string[] ProxySectionKeywords = ["frontend", "backend", "listen"];
 
-    private static readonly string[] Other =
+    private static readonly string[] OtherSectionKeywords =
     [
         "global",
         "defaults",
@@ -34,43 +34,43 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
 
     public string Format => "haproxy";
 
-    public bool Claims(string fileName, string text)
+    public bool CanParse(string fileName, string text)
     {
-        var name = RootedPath.FileName(fileName);
-        var isNamedSo =
+        var name = RepositoryPath.GetFileName(fileName);
+        var hasMatchingName =
             name.Contains("haproxy", StringComparison.OrdinalIgnoreCase)
             || name.EndsWith(".cfg", StringComparison.OrdinalIgnoreCase);
-        return isNamedSo && Section().IsMatch(text);
+        return hasMatchingName && ProxySectionRegex().IsMatch(text);
     }
 
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        var sections = Sections(source, collector);
+        var sections = ReadSections(source, collector);
         var backends = new Dictionary<string, HAProxySection>(StringComparer.Ordinal);
         // The files in a folder form one configuration, so a backend can be in a different file than its frontend.
-        var beside = source
-            .Include("*.cfg")
+        var siblingSections = source
+            .ResolveInclude("*.cfg")
             .Where(f => f.FileName != source.FileName)
-            .SelectMany(f => Sections(source with { Text = f.Text, Origin = f.Origin }, collector));
-        foreach (var section in sections.Concat(beside).Where(s => s.Kind is "backend" or "listen"))
+            .SelectMany(f => ReadSections(source with { Text = f.Text, Origin = f.Origin }, collector));
+        foreach (var section in sections.Concat(siblingSections).Where(s => s.Kind is "backend" or "listen"))
         {
             backends.TryAdd(section.Name, section);
         }
 
         foreach (var section in sections.Where(s => s.Kind is "frontend" or "listen"))
         {
-            new HAProxyRouting(section, backends, collector).Collect();
+            new HAProxyRouteBuilder(section, backends, collector).CollectRoutes();
         }
 
         return collector.ToRoutes();
     }
 
-    private static List<HAProxySection> Sections(ProxyConfigSource source, RouteCollector collector)
+    private static List<HAProxySection> ReadSections(ProxyConfigSource source, RouteCollector collector)
     {
         var sections = new List<HAProxySection>();
         HAProxySection? current = null;
-        HAProxyLimits? defaults = null;
+        HAProxyResilienceSettings? defaults = null;
         var isDefaults = false;
         foreach (var (line, isTemplate) in HAProxyLine.Split(source.Text, source.Origin))
         {
@@ -81,82 +81,82 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
                     current.UnknownReason ??= "a template generates the servers when the proxy starts";
                 }
             }
-            else if (Proxying.Contains(line.Keyword))
+            else if (ProxySectionKeywords.Contains(line.Keyword))
             {
                 current = new HAProxySection(line.Keyword, line.Words.Length > 1 ? line.Words[1] : "", line.At)
                 {
-                    Limits = defaults ?? HAProxyLimits.None,
+                    Settings = defaults ?? HAProxyResilienceSettings.Default,
                 };
                 sections.Add(current);
                 // Legacy syntax: listen NAME ADDRESS
                 if (line is { Keyword: "listen" or "frontend", Words: [_, _, var address, ..] } && address.Contains(':'))
                 {
-                    Bind(current, address, line.At, collector);
+                    AddBindAddresses(current, address, line.At, collector);
                 }
             }
-            else if (Other.Contains(line.Keyword))
+            else if (OtherSectionKeywords.Contains(line.Keyword))
             {
                 current = null;
                 isDefaults = line.Keyword == "defaults";
-                defaults = isDefaults ? HAProxyLimits.None : defaults;
+                defaults = isDefaults ? HAProxyResilienceSettings.Default : defaults;
             }
             else if (current is not null)
             {
-                Take(current, line, collector);
+                ReadSectionLine(current, line, collector);
             }
             else if (isDefaults)
             {
-                defaults = defaults!.With(line);
+                defaults = defaults!.WithLine(line);
             }
         }
 
         return sections;
     }
 
-    private static void Take(HAProxySection section, HAProxyLine line, RouteCollector collector)
+    private static void ReadSectionLine(HAProxySection section, HAProxyLine line, RouteCollector collector)
     {
         switch (line.Words)
         {
             case ["bind", var addresses, ..]:
-                Bind(section, addresses, line.At, collector);
+                AddBindAddresses(section, addresses, line.At, collector);
                 break;
             case ["server", _, var address, .. var options]:
-                Server(section, address, options, line.At, collector);
+                AddServer(section, address, options, line.At, collector);
                 break;
             case ["server", ..]:
                 collector.AddGap(new Gap(line.At, "haproxy: a server without an address is not read", GapKind.Error));
                 break;
             case ["server-template", _, _, var address, .. var options]:
-                Server(section, address, options, line.At, collector);
+                AddServer(section, address, options, line.At, collector);
                 break;
             case ["default_backend", var name, ..]:
-                section.DefaultBackend = collector.Expand(name).Text;
+                section.DefaultBackend = collector.ExpandVariables(name).Text;
                 section.DefaultBackendAt = line.At;
                 break;
             case ["use_backend", var name, .. var condition]:
-                section.Uses.Add((collector.Expand(name).Text, condition, line.At));
+                section.UseBackendRules.Add((collector.ExpandVariables(name).Text, condition, line.At));
                 break;
             case ["acl", var name, .. var test]:
-                section.AccessLists.GetOrNew(name).Add(HAProxyTest.Parse(test));
+                section.AccessLists.GetOrAddNew(name).Add(HAProxyAclTest.Parse(test));
                 break;
             default:
-                section.Limits = section.Limits.With(line);
+                section.Settings = section.Settings.WithLine(line);
                 break;
         }
     }
 
-    private static void Bind(HAProxySection section, string addresses, SourcePosition at, RouteCollector collector)
+    private static void AddBindAddresses(HAProxySection section, string addresses, SourcePosition at, RouteCollector collector)
     {
-        foreach (var address in collector.Expand(addresses).Text.Split(',', StringSplitOptions.RemoveEmptyEntries))
+        foreach (var address in collector.ExpandVariables(addresses).Text.Split(',', StringSplitOptions.RemoveEmptyEntries))
         {
             if (!address.StartsWith("unix@", StringComparison.Ordinal) && !address.StartsWith('/'))
             {
-                section.Binds.Add((BackendAddress.ListenPort(address), at));
+                section.Binds.Add((ProxyAddressParser.ParseListenPort(address), at));
             }
         }
     }
 
-    private static void Server(
+    private static void AddServer(
         HAProxySection section,
         string address,
         string[] options,
@@ -174,25 +174,25 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
             return;
         }
 
-        var expanded = collector.Expand(address);
+        var expanded = collector.ExpandVariables(address);
         var text = expanded.Text;
         if (text.StartsWith("ipv4@", StringComparison.Ordinal) || text.StartsWith("ipv6@", StringComparison.Ordinal))
         {
             text = text[5..];
         }
 
-        if (collector.Backend(text, options.Contains("backup"), at) is { } backend)
+        if (collector.CreateBackend(text, options.Contains("backup"), at) is { } backend)
         {
             section.Servers.Add(backend);
             if (
                 !backend.IsBackup
                 && (
                     options.Contains("no-check")
-                    || !(section.Limits.ChecksServers || options.Contains("check") || options.Contains("track"))
+                    || !(section.Settings.HasDefaultHealthCheck || options.Contains("check") || options.Contains("track"))
                 )
             )
             {
-                section.Unchecked.Add(backend);
+                section.UncheckedServers.Add(backend);
             }
         }
         else
@@ -202,5 +202,5 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
     }
 
     [GeneratedRegex(@"^(frontend|backend|listen)\b", RegexOptions.Multiline | RegexOptions.CultureInvariant)]
-    private static partial Regex Section();
+    private static partial Regex ProxySectionRegex();
 }

@@ -22,7 +22,7 @@ internal sealed partial record HAProxyLine(string[] Words, SourcePosition At)
 
             var column = line.Length - line.AsSpan().TrimStart().Length + 1;
             yield return (
-                new HAProxyLine([.. words], origin.Within(number, column)),
+                new HAProxyLine([.. words], origin.OffsetBy(number, column)),
                 line.Contains("{{", StringComparison.Ordinal)
             );
         }
@@ -30,12 +30,12 @@ internal sealed partial record HAProxyLine(string[] Words, SourcePosition At)
 
     private static List<string> Split(string line) =>
         [
-            .. WordOrComment()
+            .. WordOrCommentRegex()
                 .Matches(line)
                 .Select(word => string.Concat(word.Groups["text"].Captures))
                 .Where(word => word.Length > 0),
         ];
 
     [GeneratedRegex("""#.*|(?>"(?<text>[^"]*)"?|'(?<text>[^']*)'?|\\(?<text>.)|(?<text>[^\s\uFEFF#"'\\]+|\\))+""")]
-    private static partial Regex WordOrComment();
+    private static partial Regex WordOrCommentRegex();
 }

@@ -28,23 +28,26 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
 
     public string Format => "nginx";
 
-    public bool Claims(string fileName, string text)
+    public bool CanParse(string fileName, string text)
     {
-        var name = RootedPath.FileName(fileName);
-        var isNamedSo =
+        var name = RepositoryPath.GetFileName(fileName);
+        var hasMatchingName =
             name.Contains("nginx", StringComparison.OrdinalIgnoreCase)
             || name.EndsWith(".conf", StringComparison.OrdinalIgnoreCase)
             || name.EndsWith(".template", StringComparison.OrdinalIgnoreCase)
             || name is "default";
-        return isNamedSo
-            && (ServerBlock().IsMatch(text) || (text.Contains("http", StringComparison.Ordinal) && HttpBlock().IsMatch(text)));
+        return hasMatchingName
+            && (
+                ServerBlockRegex().IsMatch(text)
+                || (text.Contains("http", StringComparison.Ordinal) && HttpBlockRegex().IsMatch(text))
+            );
     }
 
     /// <summary>
     /// Returns the main file, which includes the others. If there is none, emulates the image's default file, which includes all
     /// files as one configuration so that a server can use an upstream from another file.
     /// </summary>
-    public IReadOnlyList<IncludedConfig> Configurations(IReadOnlyList<IncludedConfig> claimed)
+    public IReadOnlyList<IncludedConfig> SelectConfigurations(IReadOnlyList<IncludedConfig> claimed)
     {
         if (
             claimed.FirstOrDefault(f =>
@@ -73,24 +76,24 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        var includes = 0;
-        var main = WithIncludes(NginxSyntax.Read(source.Text, source.Origin, collector.AddGap), 0, [source.FileName]);
-        var servers = new NginxServers(collector);
+        var includeCount = 0;
+        var main = ExpandIncludes(NginxSyntaxParser.Parse(source.Text, source.Origin, collector.AddGap), 0, [source.FileName]);
+        var servers = new NginxRouteBuilder(collector);
         servers.Read(main);
         return collector.ToRoutes();
 
-        List<NginxDirective> WithIncludes(IReadOnlyList<NginxDirective> directives, int depth, HashSet<string> open)
+        List<NginxDirective> ExpandIncludes(IReadOnlyList<NginxDirective> directives, int depth, HashSet<string> includeStack)
         {
             var all = new List<NginxDirective>(directives.Count);
             foreach (var directive in directives)
             {
-                if (directive is { Name: "include", First: { } pattern, Block: null })
+                if (directive is { Name: "include", FirstArgument: { } pattern, Block: null })
                 {
-                    all.AddRange(Included(pattern, directive.At, depth, open));
+                    all.AddRange(ReadIncludedFiles(pattern, directive.At, depth, includeStack));
                 }
                 else if (directive.Block is { } block)
                 {
-                    all.Add(directive with { Block = WithIncludes(block, depth, open) });
+                    all.Add(directive with { Block = ExpandIncludes(block, depth, includeStack) });
                 }
                 else
                 {
@@ -101,17 +104,17 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
             return all;
         }
 
-        IEnumerable<NginxDirective> Included(string pattern, SourcePosition at, int depth, HashSet<string> open)
+        IEnumerable<NginxDirective> ReadIncludedFiles(string pattern, SourcePosition at, int depth, HashSet<string> includeStack)
         {
-            if (depth == MaxIncludeDepth || includes >= MaxIncludes)
+            if (depth == MaxIncludeDepth || includeCount >= MaxIncludes)
             {
                 collector.AddGap(new Gap(at, "nginx: there are too many includes, or they are nested too deeply", GapKind.Error));
                 return [];
             }
 
-            var files = source.Include(pattern);
+            var files = source.ResolveInclude(pattern);
             var isPattern = pattern.Contains('*');
-            if (files.Count == 0 && !isPattern && !StockIncludes.Contains(RootedPath.FileName(pattern)))
+            if (files.Count == 0 && !isPattern && !StockIncludes.Contains(RepositoryPath.GetFileName(pattern)))
             {
                 collector.AddGap(new Gap(at, "nginx: the included file is not in the scanned folder"));
             }
@@ -119,15 +122,19 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
             var read = new List<NginxDirective>();
             foreach (var file in files)
             {
-                if (open.Contains(file.FileName))
+                if (includeStack.Contains(file.FileName))
                 {
                     collector.AddGap(new Gap(at, "nginx: a file includes itself", GapKind.Error));
                     continue;
                 }
 
-                includes++;
+                includeCount++;
                 read.AddRange(
-                    WithIncludes(NginxSyntax.Read(file.Text, file.Origin, collector.AddGap), depth + 1, [.. open, file.FileName])
+                    ExpandIncludes(
+                        NginxSyntaxParser.Parse(file.Text, file.Origin, collector.AddGap),
+                        depth + 1,
+                        [.. includeStack, file.FileName]
+                    )
                 );
             }
 
@@ -137,8 +144,8 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
 
     // The leading whitespace must not span lines, or matching would be quadratic in the number of consecutive empty lines.
     [GeneratedRegex(@"^[^\S\n]*(server|upstream\s+\S+)\s*\{", RegexOptions.Multiline | RegexOptions.CultureInvariant)]
-    private static partial Regex ServerBlock();
+    private static partial Regex ServerBlockRegex();
 
     [GeneratedRegex(@"^[^\S\n]*(http|stream)\s*\{", RegexOptions.Multiline | RegexOptions.CultureInvariant)]
-    private static partial Regex HttpBlock();
+    private static partial Regex HttpBlockRegex();
 }

@@ -12,5 +12,5 @@ internal sealed record NginxDirective(
     SourcePosition At
 )
 {
-    public string? First => Arguments.Count > 0 ? Arguments[0] : null;
+    public string? FirstArgument => Arguments.Count > 0 ? Arguments[0] : null;
 }

@@ -5,7 +5,7 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
 {
     private const int DefaultPort = 6432;
 
-    private static readonly Weakness HostList = new(
+    private static readonly Weakness RoundRobinHostsWeakness = new(
         WeaknessKind.PartialFailover,
         "PgBouncer uses its hosts round-robin, ignoring which is the primary. Clients wait or fail while it tries a failed host.",
         new("Point PgBouncer at one host name that follows the primary.")
@@ -13,7 +13,7 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
 
     public string Format => "pgbouncer";
 
-    public bool Claims(string fileName, string text) =>
+    public bool CanParse(string fileName, string text) =>
         fileName.EndsWith(".ini", StringComparison.Ordinal) && text.Contains("[databases]", StringComparison.Ordinal);
 
     public ProxyRoutes Parse(ProxyConfigSource source)
@@ -25,23 +25,25 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
                 (text, i) =>
                     (
                         Words: text.Split([' ', '\t', '\r', '=', '\''], StringSplitOptions.RemoveEmptyEntries),
-                        At: source.Origin.Within(i + 1, 1)
+                        At: source.Origin.OffsetBy(i + 1, 1)
                     )
             )
             .Where(l => l.Words is [[not (';' or '#'), ..], ..])
             .ToList();
         var port = lines.Find(l => l.Words[0] == "listen_port").Words is [_, var stated]
-            ? BackendAddress.ListenPort(stated)
+            ? ProxyAddressParser.ParseListenPort(stated)
             : DefaultPort;
         var databases = lines
             .SkipWhile(l => l.Words[0] != "[databases]")
             .Skip(1)
             .TakeWhile(l => l.Words[0][0] != '[')
-            .Select(l => (Hosts: collector.Expand(l.Words.SkipWhile(w => w != "host").ElementAtOrDefault(1) ?? "").Text, l.At))
+            .Select(l =>
+                (Hosts: collector.ExpandVariables(l.Words.SkipWhile(w => w != "host").ElementAtOrDefault(1) ?? "").Text, l.At)
+            )
             .DistinctBy(d => d.Hosts)
             .ToList();
         var backends = databases
-            .SelectMany(d => d.Hosts.Split(',').Select(host => collector.Backend(host, isBackup: false, d.At)))
+            .SelectMany(d => d.Hosts.Split(',').Select(host => collector.CreateBackend(host, isBackup: false, d.At)))
             .ToList();
         string? reason = null;
         if (databases.Count != 1)
@@ -60,7 +62,7 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
             reason,
             source.Origin,
             "databases",
-            weakness: reason is null && backends.Count > 1 ? HostList : null
+            weakness: reason is null && backends.Count > 1 ? RoundRobinHostsWeakness : null
         );
         return collector.ToRoutes();
     }

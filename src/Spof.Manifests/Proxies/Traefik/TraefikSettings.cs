@@ -9,32 +9,32 @@ internal sealed class TraefikSettings(SourcePosition at)
     public string? Text { get; private set; }
 
     /// <summary>Gets the child nodes by key. List items use their index as the key.</summary>
-    public Dictionary<string, TraefikSettings> Parts { get; } = new(StringComparer.OrdinalIgnoreCase);
+    public Dictionary<string, TraefikSettings> Children { get; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Gets the names in a list or comma-separated value, without their <c>@provider</c> suffix.</summary>
-    public IEnumerable<string> Names =>
-        (Text?.Split(',') ?? Parts.Values.Select(p => p.Text ?? "")).Select(name => name.Split('@')[0].Trim());
+    public IEnumerable<string> ReferencedNames =>
+        (Text?.Split(',') ?? Children.Values.Select(p => p.Text ?? "")).Select(name => name.Split('@')[0].Trim());
 
     /// <summary>Gets the node at a dotted path, or null if there is none.</summary>
     public TraefikSettings? this[string path] =>
-        path.Split('.').Aggregate((TraefikSettings?)this, (node, key) => node?.Parts.GetValueOrDefault(key));
+        path.Split('.').Aggregate((TraefikSettings?)this, (node, key) => node?.Children.GetValueOrDefault(key));
 
-    public Dictionary<string, TraefikSettings> PartsOf(string path) => this[path]?.Parts ?? [];
+    public Dictionary<string, TraefikSettings> GetChildren(string path) => this[path]?.Children ?? [];
 
-    public void Set(string path, string? text, SourcePosition place) =>
-        path.Split('.').Aggregate(this, (node, key) => node.Part(key, place)).Text = text;
+    public void Set(string path, string? text, SourcePosition location) =>
+        path.Split('.').Aggregate(this, (node, key) => node.GetOrAddChild(key, location)).Text = text;
 
-    public void Include(YamlNode node, SourcePosition origin)
+    public void MergeYaml(YamlNode node, SourcePosition origin)
     {
         Text = node.Text;
         foreach (
             var (key, value) in node.Entries.Select(e => (e.Key, e.Value)).Concat(node.Items.Select((item, i) => ($"{i}", item)))
         )
         {
-            Part(key, origin.Within(value.Line, value.Column)).Include(value, origin);
+            GetOrAddChild(key, origin.OffsetBy(value.Line, value.Column)).MergeYaml(value, origin);
         }
     }
 
-    private TraefikSettings Part(string key, SourcePosition place) =>
-        Parts.TryGetValue(key, out var known) ? known : Parts[key] = new(place);
+    private TraefikSettings GetOrAddChild(string key, SourcePosition location) =>
+        Children.TryGetValue(key, out var known) ? known : Children[key] = new(location);
 }

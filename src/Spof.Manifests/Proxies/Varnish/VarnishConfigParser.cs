@@ -7,7 +7,7 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
 {
     public string Format => "varnish";
 
-    public bool Claims(string fileName, string text) =>
+    public bool CanParse(string fileName, string text) =>
         fileName.EndsWith(".vcl", StringComparison.Ordinal) && text.Contains(".host", StringComparison.Ordinal);
 
     public ProxyRoutes Parse(ProxyConfigSource source)
@@ -15,45 +15,56 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
         var collector = new RouteCollector(source);
         var tokens = source
             .Text.Split('\n')
-            .SelectMany((line, i) => Token().Matches(line).Select(m => (Text: m.Value, Line: i + 1)))
+            .SelectMany((line, i) => TokenRegex().Matches(line).Select(m => (Text: m.Value, Line: i + 1)))
             .Where(t => t.Text[0] is not ('#' or '/'))
             .ToArray();
         var pairs = tokens.Zip(tokens.Skip(1), (one, next) => (Word: one.Text, Value: next.Text.Trim('"'), one.Line)).ToArray();
-        var owner = "";
-        var settings = pairs.ToLookup(p => owner = p.Word is "backend" or "sub" or "probe" ? $"{p.Word} {p.Value}" : owner);
-        var after = pairs.ToLookup(p => p.Word, p => p.Value);
-        string[] chosen =
+        var currentBlock = "";
+        var settings = pairs.ToLookup(p =>
+            currentBlock = p.Word is "backend" or "sub" or "probe" ? $"{p.Word} {p.Value}" : currentBlock
+        );
+        var valuesByPrecedingWord = pairs.ToLookup(p => p.Word, p => p.Value);
+        string[] selectedNames =
         [
-            .. after["req.backend_hint"].Concat(after["bereq.backend"]).Select(name => name.Split('.')[0]).Distinct(),
+            .. valuesByPrecedingWord["req.backend_hint"]
+                .Concat(valuesByPrecedingWord["bereq.backend"])
+                .Select(name => name.Split('.')[0])
+                .Distinct(),
         ];
-        var name = chosen.FirstOrDefault()
-            ?? (after["backend"].Contains("default") ? "default" : after["backend"].FirstOrDefault() ?? "");
-        var members = after[$"{name}.add_backend"]
+        var name = selectedNames.FirstOrDefault()
+            ?? (
+                valuesByPrecedingWord["backend"].Contains("default")
+                    ? "default"
+                    : valuesByPrecedingWord["backend"].FirstOrDefault() ?? ""
+            );
+        var members = valuesByPrecedingWord[$"{name}.add_backend"]
             .DefaultIfEmpty(name)
             .Select(member => settings[$"backend {member}"].ToLookup(p => p.Word))
             .ToList();
-        var isFallback = after[name].Contains("directors.fallback");
+        var isFallback = valuesByPrecedingWord[name].Contains("directors.fallback");
         var backends = members
             .Select(
                 (m, i) =>
                     m[".host"]
                         .Select(host =>
-                            collector.Backend(
-                                collector.Expand($"{host.Value}:{m[".port"].FirstOrDefault().Value}").Text,
+                            collector.CreateBackend(
+                                collector.ExpandVariables($"{host.Value}:{m[".port"].FirstOrDefault().Value}").Text,
                                 isFallback && i > 0,
-                                source.Origin.Within(host.Line, 1)
+                                source.Origin.OffsetBy(host.Line, 1)
                             )
                         )
                         .FirstOrDefault()
             )
             .ToList();
-        var isProbed = after["probe"].Contains("default") || members.SkipLast(isFallback ? 1 : 0).All(m => m.Contains(".probe"));
+        var isProbed =
+            valuesByPrecedingWord["probe"].Contains("default")
+            || members.SkipLast(isFallback ? 1 : 0).All(m => m.Contains(".probe"));
         string? reason = null;
         if (backends.Contains(null))
         {
             reason = "the address of a backend cannot be read";
         }
-        else if (after["backend"].Count() > members.Count && chosen.Length > 0)
+        else if (valuesByPrecedingWord["backend"].Count() > members.Count && selectedNames.Length > 0)
         {
             reason = "the VCL program selects a backend per request";
         }
@@ -67,11 +78,14 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
             $"backend {name}",
             weakness: members.Count < 2 || isProbed
                 ? null
-                : BackendFailover.None("Varnish", BackendFailover.HealthCheck("Add a '.probe' to each backend."))
+                : BackendFailover.CreateNoFailoverWeakness(
+                    "Varnish",
+                    BackendFailover.CreateHealthCheckFix("Add a '.probe' to each backend.")
+                )
         );
         return collector.ToRoutes();
     }
 
     [GeneratedRegex("""#.*|//.*|"[^"]*"|[\w.-]+""")]
-    private static partial Regex Token();
+    private static partial Regex TokenRegex();
 }

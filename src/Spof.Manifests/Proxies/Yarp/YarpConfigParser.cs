@@ -10,7 +10,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 {
     public string Format => "yarp";
 
-    public bool Claims(string fileName, string text) =>
+    public bool CanParse(string fileName, string text) =>
         fileName.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
         && Array.Exists(["ReverseProxy", "Destinations", "HealthCheck"], key =>
             text.Contains($"\"{key}\"", StringComparison.Ordinal)
@@ -21,53 +21,53 @@ internal sealed class YarpConfigParser : IProxyConfigParser
     {
         var collector = new RouteCollector(source);
         // .NET configuration files can contain comments, which the YAML parser does not accept.
-        var yaml = YamlReader.Read(source.Origin.Path, JsonComments.Blank(source.Text));
+        var yaml = YamlReader.Read(source.Origin.Path, JsonComments.ReplaceWithSpaces(source.Text));
         foreach (var error in yaml.Errors)
         {
-            collector.AddGap(new Gap(source.Origin.Within(error.At.Line, error.At.Column), error.Message, GapKind.Error));
+            collector.AddGap(new Gap(source.Origin.OffsetBy(error.At.Line, error.At.Column), error.Message, GapKind.Error));
         }
 
         foreach (var document in yaml.Documents)
         {
-            foreach (var (name, _, section) in document.Entries.Where(e => Key(e.Value, "Clusters") is not null))
+            foreach (var (name, _, section) in document.Entries.Where(e => FindChild(e.Value, "Clusters") is not null))
             {
-                Read(name, section, collector);
+                ReadRoutes(name, section, collector);
             }
         }
 
         return collector.ToRoutes();
     }
 
-    private static void Read(string sectionName, YamlNode section, RouteCollector collector)
+    private static void ReadRoutes(string sectionName, YamlNode section, RouteCollector collector)
     {
-        var clusters = Key(section, "Clusters");
-        foreach (var (name, _, route) in Key(section, "Routes")?.Entries ?? [])
+        var clusters = FindChild(section, "Clusters");
+        foreach (var (name, _, route) in FindChild(section, "Routes")?.Entries ?? [])
         {
-            var match = Key(route, "Match");
-            var hosts = match is null ? null : Key(match, "Hosts");
+            var match = FindChild(route, "Match");
+            var hosts = match is null ? null : FindChild(match, "Hosts");
             var host = hosts?.Items.Count == 1 ? hosts.Items[0].Text : null;
-            var at = collector.Source.Origin.Within(route.Line, route.Column);
+            var at = collector.Source.Origin.OffsetBy(route.Line, route.Column);
             var backends = new List<BackendDeclaration>();
             string? reason = null;
             Resilience? client = null;
             Weakness? weakness = null;
-            if (Key(route, "ClusterId")?.Text is not { } clusterId)
+            if (FindChild(route, "ClusterId")?.Text is not { } clusterId)
             {
                 reason = "the route has no cluster";
             }
-            else if (clusters is null || Key(clusters, clusterId) is not { } cluster)
+            else if (clusters is null || FindChild(clusters, clusterId) is not { } cluster)
             {
                 reason = $"there is no cluster '{clusterId}' in the file";
             }
             else
             {
                 var prefix = $"{sectionName}__Clusters__{clusterId}";
-                reason = Destinations(cluster, prefix, backends, collector);
-                client = ClientOf(route, cluster, collector);
-                weakness = backends.Count < 2 ? null : FailoverOf(cluster, prefix, client, collector);
+                reason = AddDestinations(cluster, prefix, backends, collector);
+                client = ReadResilience(route, cluster, collector);
+                weakness = backends.Count < 2 ? null : FindFailoverWeakness(cluster, prefix, client, collector);
             }
 
-            var path = match is null ? null : Key(match, "Path")?.Text;
+            var path = match is null ? null : FindChild(match, "Path")?.Text;
             collector.AddRoute(
                 null,
                 host,
@@ -77,25 +77,28 @@ internal sealed class YarpConfigParser : IProxyConfigParser
                 at,
                 $"route {name}",
                 client,
-                SentPath(route, "/" + path?.TrimStart('/')),
+                GetRewrittenPath(route, "/" + path?.TrimStart('/')),
                 weakness: weakness
             );
         }
     }
 
-    private static Weakness? FailoverOf(YamlNode cluster, string prefix, Resilience client, RouteCollector collector)
+    private static Weakness? FindFailoverWeakness(YamlNode cluster, string prefix, Resilience client, RouteCollector collector)
     {
-        var fix = BackendFailover.HealthCheck("Enable 'HealthCheck:Active' for the cluster.");
+        var fix = BackendFailover.CreateHealthCheckFix("Enable 'HealthCheck:Active' for the cluster.");
         var (isActive, isPassive) = (
-            Is("true", "HealthCheck", "Active", "Enabled"),
-            Is("true", "HealthCheck", "Passive", "Enabled")
+            HasSettingValue("true", "HealthCheck", "Active", "Enabled"),
+            HasSettingValue("true", "HealthCheck", "Passive", "Enabled")
         );
         if (!isActive && !isPassive)
         {
-            return BackendFailover.None("YARP", fix);
+            return BackendFailover.CreateNoFailoverWeakness("YARP", fix);
         }
 
-        if (Is("true", "SessionAffinity", "Enabled") && Is("Return503Error", "SessionAffinity", "FailurePolicy"))
+        if (
+            HasSettingValue("true", "SessionAffinity", "Enabled")
+            && HasSettingValue("Return503Error", "SessionAffinity", "FailurePolicy")
+        )
         {
             return new(
                 WeaknessKind.NoFailover,
@@ -106,35 +109,40 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
         return isActive
             ? null
-            : BackendFailover.Partial("YARP", client.TimeoutSeconds <= BackendFailover.Patience, noticesErrors: false, fix);
+            : BackendFailover.CreatePartialFailoverWeakness(
+                "YARP",
+                client.TimeoutSeconds <= BackendFailover.TypicalClientTimeoutSeconds,
+                detectsErrors: false,
+                fix
+            );
 
-        bool Is(string value, params string[] path) =>
+        bool HasSettingValue(string value, params string[] path) =>
             value.Equals(
-                collector.Source.Environment($"{prefix}__{string.Join("__", path)}")?.Text
-                    ?? path.Aggregate((YamlNode?)cluster, (node, key) => node is null ? null : Key(node, key))?.Text,
+                collector.Source.GetEnvironmentVariable($"{prefix}__{string.Join("__", path)}")?.Text
+                    ?? path.Aggregate((YamlNode?)cluster, (node, key) => node is null ? null : FindChild(node, key))?.Text,
                 StringComparison.OrdinalIgnoreCase
             );
     }
 
-    private static string? SentPath(YamlNode route, string path)
+    private static string? GetRewrittenPath(YamlNode route, string path)
     {
-        var start = RewrittenPath.Start(path)!;
-        foreach (var transform in Key(route, "Transforms")?.Items ?? [])
+        var start = RewrittenPath.GetConstantPrefix(path)!;
+        foreach (var transform in FindChild(route, "Transforms")?.Items ?? [])
         {
             if (
-                Key(transform, "PathRemovePrefix")?.Text is { } removed
+                FindChild(transform, "PathRemovePrefix")?.Text is { } removed
                 && start.StartsWith(removed, StringComparison.OrdinalIgnoreCase)
             )
             {
                 return "/" + start[removed.Length..].TrimStart('/');
             }
 
-            if ((Key(transform, "PathPattern") ?? Key(transform, "PathSet"))?.Text is { } whole)
+            if ((FindChild(transform, "PathPattern") ?? FindChild(transform, "PathSet"))?.Text is { } whole)
             {
-                return RewrittenPath.Start("/" + whole.TrimStart('/'));
+                return RewrittenPath.GetConstantPrefix("/" + whole.TrimStart('/'));
             }
 
-            if (Key(transform, "PathPrefix")?.Text is { } added)
+            if (FindChild(transform, "PathPrefix")?.Text is { } added)
             {
                 return added.TrimEnd('/') + start;
             }
@@ -144,28 +152,31 @@ internal sealed class YarpConfigParser : IProxyConfigParser
     }
 
     /// <summary>Reads the route's timeout, or else the cluster's activity timeout (default 100 s). YARP does not retry.</summary>
-    private static Resilience ClientOf(YamlNode route, YamlNode cluster, RouteCollector collector)
+    private static Resilience ReadResilience(YamlNode route, YamlNode cluster, RouteCollector collector)
     {
         const double DefaultSeconds = 100;
-        var (name, timeout) = ("Timeout", Key(route, "Timeout"));
+        var (name, timeout) = ("Timeout", FindChild(route, "Timeout"));
         if (timeout is null)
         {
             name = "ActivityTimeout";
-            timeout = Key(cluster, "HttpRequest") is { } request ? Key(request, "ActivityTimeout") : null;
+            timeout = FindChild(cluster, "HttpRequest") is { } request ? FindChild(request, "ActivityTimeout") : null;
         }
 
         if (timeout is null)
         {
-            return Forwarding.ResilienceOfProxy(DefaultSeconds, 1, "YARP ActivityTimeout", []);
+            return ProxyResilience.Create(DefaultSeconds, 1, "YARP ActivityTimeout", []);
         }
 
         double? seconds = TimeSpan.TryParse(timeout.Text, CultureInfo.InvariantCulture, out var time) ? time.TotalSeconds : null;
-        var evidence = Forwarding.At(collector.Source.Origin.Within(timeout.Line, timeout.Column), $"{name} {timeout.Text}");
-        return Forwarding.ResilienceOfProxy(seconds, 1, null, [evidence]);
+        var evidence = ProxyResilience.CreateEvidence(
+            collector.Source.Origin.OffsetBy(timeout.Line, timeout.Column),
+            $"{name} {timeout.Text}"
+        );
+        return ProxyResilience.Create(seconds, 1, null, [evidence]);
     }
 
     /// <summary>Adds the destinations of a cluster. Returns the reason if any cannot be read; otherwise, null.</summary>
-    private static string? Destinations(
+    private static string? AddDestinations(
         YamlNode cluster,
         string prefix,
         List<BackendDeclaration> backends,
@@ -173,19 +184,19 @@ internal sealed class YarpConfigParser : IProxyConfigParser
     )
     {
         string? reason = null;
-        foreach (var (name, _, destination) in Key(cluster, "Destinations")?.Entries ?? [])
+        foreach (var (name, _, destination) in FindChild(cluster, "Destinations")?.Entries ?? [])
         {
-            var address = Key(destination, "Address");
-            var set = collector.Source.Environment($"{prefix}__Destinations__{name}__Address");
+            var address = FindChild(destination, "Address");
+            var addressOverride = collector.Source.GetEnvironmentVariable($"{prefix}__Destinations__{name}__Address");
             var node = address ?? destination;
-            var at = collector.Source.Origin.Within(node.Line, node.Column);
-            if (collector.Backend(set?.Text ?? address?.Text ?? "", isBackup: false, at) is { } backend)
+            var at = collector.Source.Origin.OffsetBy(node.Line, node.Column);
+            if (collector.CreateBackend(addressOverride?.Text ?? address?.Text ?? "", isBackup: false, at) is { } backend)
             {
-                backends.Add(set is null ? backend : backend with { At = set.At });
+                backends.Add(addressOverride is null ? backend : backend with { At = addressOverride.At });
             }
             else
             {
-                reason ??= set?.UnknownReason ?? "the address of a destination cannot be read";
+                reason ??= addressOverride?.UnknownReason ?? "the address of a destination cannot be read";
             }
         }
 
@@ -193,7 +204,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
     }
 
     /// <summary>Returns the child with the specified key, ignoring case as .NET configuration does.</summary>
-    private static YamlNode? Key(YamlNode node, string key)
+    private static YamlNode? FindChild(YamlNode node, string key)
     {
         foreach (var entry in node.Entries)
         {

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Code;
 internal static class CallSearch
 {
     /// <summary>Returns the calls of methods with the specified name, ordered by file and position.</summary>
-    public static IEnumerable<IInvocationOperation> CallsByName(
+    public static IEnumerable<IInvocationOperation> FindCallsByName(
         string name,
         FactContext context,
         CancellationToken cancellationToken
@@ -13,14 +13,14 @@ internal static class CallSearch
     {
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            if (!TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(name))
+            if (!FileWordFilter.Get(tree, cancellationToken).MayMention(name))
             {
                 continue;
             }
 
-            foreach (var call in TreeNames.NamesInFile(tree, cancellationToken).Calls(name))
+            foreach (var call in SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(name))
             {
-                if (context.Model(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation)
+                if (context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation)
                 {
                     yield return operation;
                 }
@@ -29,19 +29,19 @@ internal static class CallSearch
     }
 
     /// <summary>Returns true if any call has a method name that matches a predicate. The check is syntactic.</summary>
-    public static bool AnyName(Func<string, bool> fits, FactContext context, CancellationToken cancellationToken) =>
-        context.Compilation.SyntaxTrees.Any(tree => TreeNames.NamesInFile(tree, cancellationToken).CallNames.Any(fits));
+    public static bool HasCallWithName(Func<string, bool> predicate, FactContext context, CancellationToken cancellationToken) =>
+        context.Compilation.SyntaxTrees.Any(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames.Any(predicate));
 
     /// <summary>Returns true if any file uses one of the names as an identifier. The check is syntactic.</summary>
-    public static bool Mentions(FactContext context, CancellationToken cancellationToken, params string[] names) =>
+    public static bool ContainsAnyIdentifier(FactContext context, CancellationToken cancellationToken, params string[] names) =>
         names.Any(name =>
-            context.Compilation.SyntaxTrees.Any(tree => NameMentions.MentionsOfName(name, tree, cancellationToken).Any())
+            context.Compilation.SyntaxTrees.Any(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
         );
 
     /// <summary>Returns true if any file contains a word, even in a string. Punctuation such as a dot separates words.</summary>
-    public static bool Says(string word, FactContext context, CancellationToken cancellationToken) =>
+    public static bool ContainsWord(string word, FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.SyntaxTrees.Any(tree =>
-            TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(word)
+            FileWordFilter.Get(tree, cancellationToken).MayMention(word)
             && tree.GetText(cancellationToken).ToString().IndexOf(word, StringComparison.Ordinal) >= 0
         );
 }

@@ -8,7 +8,7 @@ internal static class UnboundCalls
     /// The words that identify setup methods of well-known libraries, which do only what their name says. They are common in
     /// scans without packages, and treating them as unknown would suppress most findings.
     /// </summary>
-    private static readonly string[] PublicLibraries =
+    private static readonly string[] WellKnownLibraryWords =
     [
         "Swagger",
         "OpenApi",
@@ -87,14 +87,20 @@ internal static class UnboundCalls
     /// <summary>
     /// Returns the receiver type of an unbound call; null if the call binds or belongs to a well-known library.
     /// </summary>
-    public static ITypeSymbol? Receiver(InvocationExpressionSyntax call, SemanticModel model, CancellationToken cancellationToken)
+    public static ITypeSymbol? GetReceiverTypeOfUnknownCall(
+        InvocationExpressionSyntax call,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
     {
         if (call.Expression is not MemberAccessExpressionSyntax access)
         {
             return null;
         }
 
-        var isWellKnown = PublicLibraries.Any(w => access.Name.Identifier.ValueText.IndexOf(w, StringComparison.Ordinal) >= 0);
+        var isWellKnown = WellKnownLibraryWords.Any(w =>
+            access.Name.Identifier.ValueText.IndexOf(w, StringComparison.Ordinal) >= 0
+        );
         return !isWellKnown && IsUnbound(call, model, cancellationToken)
             ? model.GetTypeInfo(access.Expression, cancellationToken).Type
             : null;

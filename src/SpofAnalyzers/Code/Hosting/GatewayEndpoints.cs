@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Code;
 internal static class GatewayEndpoints
 {
     /// <summary>The names of the methods that map handlers, pages, hubs and gRPC services to routes.</summary>
-    private static readonly HashSet<string> Mappings = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> MapMethodNames = new(StringComparer.Ordinal)
     {
         "MapGet",
         "MapPost",
@@ -18,43 +18,48 @@ internal static class GatewayEndpoints
         "MapRazorComponents",
     };
 
-    private const string Forwarding = "MapReverseProxy";
+    private const string MapReverseProxyMethodName = "MapReverseProxy";
 
-    private const string Controller = "Microsoft.AspNetCore.Mvc.ControllerBase";
+    private const string ControllerBaseTypeName = "Microsoft.AspNetCore.Mvc.ControllerBase";
 
     public static bool IsGateway(FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
         && context.Compilation.SyntaxTrees.Any(t =>
-            TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(Forwarding)
-            && TreeNames.NamesInFile(t, cancellationToken).Calls(Forwarding).Count > 0
+            FileWordFilter.Get(t, cancellationToken).MayMention(MapReverseProxyMethodName)
+            && SyntaxNameIndex.Get(t, cancellationToken).GetCalls(MapReverseProxyMethodName).Count > 0
         );
 
     /// <summary>Returns the location of a gateway's first mapped endpoint or controller; null if there is none.</summary>
-    public static Location? First(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken) =>
+    public static Location? FindFirstEndpoint(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    ) =>
         !IsGateway(context, cancellationToken)
             ? null
-            : Mappings
-                .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
-                .Where(Answers)
-                .Select(c => c.NameLocation())
-                .Concat(Controllers(context, trees, cancellationToken))
+            : MapMethodNames
+                .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
+                .Where(IsApplicationEndpoint)
+                .Select(c => c.GetNameLocation())
+                .Concat(FindControllers(context, trees, cancellationToken))
                 .OrderBy(l => l.SourceTree?.FilePath, StringComparer.Ordinal)
                 .ThenBy(l => l.SourceSpan.Start)
                 .FirstOrDefault();
 
     /// <summary>Returns true if a node is inside the lambda of a mapped endpoint or inside a controller.</summary>
-    public static bool Hold(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
+    public static bool IsInsideEndpoint(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
     {
-        var model = context.Model(node.SyntaxTree);
-        foreach (var around in node.Ancestors())
+        var model = context.GetSemanticModel(node.SyntaxTree);
+        foreach (var ancestor in node.Ancestors())
         {
-            switch (around)
+            switch (ancestor)
             {
                 case AnonymousFunctionExpressionSyntax
                 {
                     Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
-                } when Mappings.Contains(TreeNames.NameOf(call) ?? ""):
-                    return model.GetOperation(call, cancellationToken) is IInvocationOperation mapping && IsMapping(mapping);
+                } when MapMethodNames.Contains(SyntaxNameIndex.GetSimpleName(call) ?? ""):
+                    return model.GetOperation(call, cancellationToken) is IInvocationOperation mapping
+                        && IsRouteBuilderExtension(mapping);
                 case ClassDeclarationSyntax type:
                     return IsController(type, context, cancellationToken);
             }
@@ -63,25 +68,26 @@ internal static class GatewayEndpoints
         return false;
     }
 
-    private static bool Answers(IInvocationOperation call) =>
-        IsMapping(call)
-        && !DevelopmentOnly.Covers(call)
+    private static bool IsApplicationEndpoint(IInvocationOperation call) =>
+        IsRouteBuilderExtension(call)
+        && !DevelopmentOnlyCode.IsDevelopmentOnly(call)
         && !(
-            call.Arguments.Argument("pattern")?.Unwrapped().ConstantValue is { HasValue: true, Value: string path }
-            && HealthPath.IsHealth(path)
+            call.Arguments.FindArgument("pattern")?.UnwrapConversions().ConstantValue is { HasValue: true, Value: string path }
+            && HealthPath.IsHealthCheckPath(path)
         );
 
-    private static bool IsMapping(IInvocationOperation call) => call.TargetMethod.Extends("IEndpointRouteBuilder");
+    private static bool IsRouteBuilderExtension(IInvocationOperation call) =>
+        call.TargetMethod.IsExtensionOn("IEndpointRouteBuilder");
 
-    private static IEnumerable<Location> Controllers(
+    private static IEnumerable<Location> FindControllers(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
         CancellationToken cancellationToken
     ) =>
         from tree in trees
         where
-            TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("Controller")
-            || TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("ControllerBase")
+            FileWordFilter.Get(tree, cancellationToken).MayMention("Controller")
+            || FileWordFilter.Get(tree, cancellationToken).MayMention("ControllerBase")
         from type in tree.GetRoot(cancellationToken)
             .DescendantNodes(n => n is not MemberDeclarationSyntax or BaseNamespaceDeclarationSyntax)
             .OfType<ClassDeclarationSyntax>()
@@ -90,6 +96,6 @@ internal static class GatewayEndpoints
 
     private static bool IsController(ClassDeclarationSyntax type, FactContext context, CancellationToken cancellationToken) =>
         type.BaseList is not null
-        && context.Model(type.SyntaxTree).GetDeclaredSymbol(type, cancellationToken) is INamedTypeSymbol symbol
-        && context.IsOrInherits(symbol, Controller);
+        && context.GetSemanticModel(type.SyntaxTree).GetDeclaredSymbol(type, cancellationToken) is INamedTypeSymbol symbol
+        && context.IsOrInherits(symbol, ControllerBaseTypeName);
 }

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Code;
 /// <summary>Recognizes health check endpoints by their path.</summary>
 internal static class HealthPath
 {
-    private static readonly HashSet<string> Liveness = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> LivenessWords = new(StringComparer.OrdinalIgnoreCase)
     {
         "live",
         "livez",
@@ -11,7 +11,7 @@ internal static class HealthPath
         "alive",
     };
 
-    private static readonly HashSet<string> Any = new(Liveness, StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> HealthWords = new(LivenessWords, StringComparer.OrdinalIgnoreCase)
     {
         "health",
         "healthz",
@@ -29,13 +29,14 @@ internal static class HealthPath
     /// <summary>
     /// Returns true for a health probe path. A path with a route parameter is treated as an application endpoint.
     /// </summary>
-    public static bool IsHealth(string path) => path.IndexOf('{') < 0 && path.IndexOf(' ') < 0 && Words(path).Any(Any.Contains);
+    public static bool IsHealthCheckPath(string path) =>
+        path.IndexOf('{') < 0 && path.IndexOf(' ') < 0 && SplitIntoWords(path).Any(HealthWords.Contains);
 
     /// <summary>Returns true for the path of a liveness probe, which determines whether an instance is restarted.</summary>
-    public static bool IsLiveness(string path) => Words(path).Any(Liveness.Contains);
+    public static bool IsLivenessPath(string path) => SplitIntoWords(path).Any(LivenessWords.Contains);
 
     /// <summary>Returns true if a file may contain a word of a health probe path.</summary>
-    public static bool MayStandIn(TreeSummary file) => Any.Any(file.MayMention);
+    public static bool MayContainHealthPath(FileWordFilter file) => HealthWords.Any(file.MayMention);
 
-    private static IEnumerable<string> Words(string path) => path.Split('/', '-', '_', '.').Where(w => w.Length > 0);
+    private static IEnumerable<string> SplitIntoWords(string path) => path.Split('/', '-', '_', '.').Where(w => w.Length > 0);
 }

@@ -12,7 +12,8 @@ internal enum AddressSource
 /// <summary>Describes where an address comes from, as specified in the code.</summary>
 internal sealed record AddressFact
 {
-    public static AddressFact Unknown(string reason, Location location) => new() { UnknownReason = reason, Location = location };
+    public static AddressFact CreateUnknown(string reason, Location location) =>
+        new() { UnknownReason = reason, Location = location };
 
     public AddressSource Source { get; init; }
 
@@ -37,19 +38,19 @@ internal sealed record AddressFact
     /// <summary>
     /// Whether the value passes through a connection string builder, which may change settings other than the server.
     /// </summary>
-    public bool IsThroughBuilder { get; init; }
+    public bool IsPassedThroughBuilder { get; init; }
 
     /// <summary>The address that is read if this key is not set; null if there is none.</summary>
-    public AddressFact? Otherwise { get; init; }
+    public AddressFact? FallbackAddress { get; init; }
 
     public string? UnknownReason { get; init; }
 
     /// <summary>A parameter in the data flow to which callers pass different values; null if there is none.</summary>
-    public IParameterSymbol? GivenBySeveral { get; init; }
+    public IParameterSymbol? ParameterWithMultipleValues { get; init; }
 
     /// <summary>The location of the constant or the configuration read.</summary>
     public Location Location { get; init; } = Location.None;
 
     /// <summary>The other locations through which the address flows, such as an options class or a field.</summary>
-    public IReadOnlyList<Location> Path { get; init; } = [];
+    public IReadOnlyList<Location> FlowLocations { get; init; } = [];
 }

@@ -19,15 +19,18 @@ internal sealed class ConfigurationView
 {
     public static ConfigurationView Empty { get; } = new([], []);
 
-    private static readonly ConditionalWeakTable<SourceText, IReadOnlyDictionary<string, JsonSetting>> Parsed = new();
+    private static readonly ConditionalWeakTable<SourceText, IReadOnlyDictionary<string, JsonSetting>> ParsedFileCache = new();
 
-    private readonly IReadOnlyList<IReadOnlyList<File>> _folders;
-    private readonly HashSet<string> _ignored;
+    private readonly IReadOnlyList<IReadOnlyList<ParsedConfigurationFile>> _filesByFolder;
+    private readonly HashSet<string> _ignoredEnvironments;
 
-    private ConfigurationView(IReadOnlyList<IReadOnlyList<File>> folders, IEnumerable<string> ignoredEnvironments)
+    private ConfigurationView(
+        IReadOnlyList<IReadOnlyList<ParsedConfigurationFile>> folders,
+        IEnumerable<string> ignoredEnvironments
+    )
     {
-        _folders = folders;
-        _ignored = new HashSet<string>(ignoredEnvironments, StringComparer.OrdinalIgnoreCase);
+        _filesByFolder = folders;
+        _ignoredEnvironments = new HashSet<string>(ignoredEnvironments, StringComparer.OrdinalIgnoreCase);
     }
 
     /// <summary>Creates the view. Files that are not configuration files or are malformed are skipped.</summary>
@@ -38,15 +41,17 @@ internal sealed class ConfigurationView
         IEnumerable<string> ignoredEnvironments
     )
     {
-        var folders = new List<IReadOnlyList<File>>();
+        var folders = new List<IReadOnlyList<ParsedConfigurationFile>>();
         var known = files.Select(f => (f.Path, f.Text, Name: ConfigurationFileName.Parse(f.Path))).Where(f => f.Name is not null);
         foreach (
-            var folder in known.GroupBy(f => FolderOf(f.Path), StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal)
+            var folder in known
+                .GroupBy(f => GetFolder(f.Path), StringComparer.Ordinal)
+                .OrderBy(g => g.Key, StringComparer.Ordinal)
         )
         {
             folders.Add([
                 .. folder
-                    .Select(f => new File(f.Path, f.Name!, Parsed.GetValue(f.Text, Read)))
+                    .Select(f => new ParsedConfigurationFile(f.Path, f.Name!, ParsedFileCache.GetValue(f.Text, ParseSettings)))
                     .OrderByDescending(f => f.Name.IsAppSpecific)
                     .ThenBy(f => f.Path, StringComparer.Ordinal),
             ]);
@@ -57,25 +62,25 @@ internal sealed class ConfigurationView
 
     /// <summary>Returns the distinct values of a key in all environments that are not ignored.</summary>
     /// <param name="key">The key, which is normalized before the lookup.</param>
-    public IReadOnlyList<ConfigurationValue> Lookup(string key)
+    public IReadOnlyList<ConfigurationValue> GetValues(string key)
     {
-        if (_folders.Count == 0)
+        if (_filesByFolder.Count == 0)
         {
             return [];
         }
 
         var normalized = ConfigurationKey.Normalize(key);
         var values = new List<ConfigurationValue>();
-        foreach (var folder in _folders)
+        foreach (var folder in _filesByFolder)
         {
             var environments = folder
                 .Select(f => f.Name.Environment)
-                .Where(e => e is not null && !_ignored.Contains(e))
+                .Where(e => e is not null && !_ignoredEnvironments.Contains(e))
                 .Distinct(StringComparer.OrdinalIgnoreCase)
                 .DefaultIfEmpty(null);
             foreach (var environment in environments)
             {
-                if (Effective(folder, environment, normalized) is { } value && !values.Contains(value))
+                if (GetEffectiveValue(folder, environment, normalized) is { } value && !values.Contains(value))
                 {
                     values.Add(value);
                 }
@@ -87,52 +92,56 @@ internal sealed class ConfigurationView
 
     /// <summary>Returns the keys and values of one file that may apply in production; none for an ignored environment.</summary>
     /// <param name="path">The path of the file, as passed to <see cref="FromFiles"/>.</param>
-    public IEnumerable<(string Key, ConfigurationValue Value)> ValuesOf(string path)
+    public IEnumerable<(string Key, ConfigurationValue Value)> GetValuesInFile(string path)
     {
         foreach (
-            var file in _folders
+            var file in _filesByFolder
                 .SelectMany(f => f)
-                .Where(f => f.Path == path && (f.Name.Environment is null || !_ignored.Contains(f.Name.Environment)))
+                .Where(f => f.Path == path && (f.Name.Environment is null || !_ignoredEnvironments.Contains(f.Name.Environment)))
         )
         {
             foreach (
                 var setting in file
-                    .Settings.Values.Where(s => IsEvidence(s.Value, file.Name.Environment is not null))
-                    .OrderBy(s => s.ValueAt.Offset)
+                    .Settings.Values.Where(s => MayApplyInProduction(s.Value, file.Name.Environment is not null))
+                    .OrderBy(s => s.ValuePosition.Offset)
             )
             {
-                yield return (setting.Key, Value(file, setting));
+                yield return (setting.Key, CreateValue(file, setting));
             }
         }
     }
 
     /// <summary>Returns the keys in a section, regardless of their values. Files of ignored environments are skipped.</summary>
     /// <param name="section">The key prefix, including the trailing ':'.</param>
-    public IEnumerable<string> KeysBelow(string section) =>
-        _folders
+    public IEnumerable<string> GetKeysInSection(string section) =>
+        _filesByFolder
             .SelectMany(f => f)
-            .Where(f => f.Name.Environment is null || !_ignored.Contains(f.Name.Environment))
+            .Where(f => f.Name.Environment is null || !_ignoredEnvironments.Contains(f.Name.Environment))
             .SelectMany(f => f.Settings.Keys)
             .Where(k => k.StartsWith(section, StringComparison.OrdinalIgnoreCase))
             .Distinct(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns true if a file of any environment has a key that matches a predicate.</summary>
     public bool HasKey(Func<string, bool> predicate) =>
-        _folders.SelectMany(f => f).SelectMany(f => f.Settings.Keys).Any(predicate);
+        _filesByFolder.SelectMany(f => f).SelectMany(f => f.Settings.Keys).Any(predicate);
 
     /// <summary>
     /// Returns a key's loopback addresses in any environment. Developers use them, and deployments replace them.
     /// </summary>
-    public IEnumerable<string> GetLocalValues(string key) =>
-        _folders
+    public IEnumerable<string> GetLoopbackValues(string key) =>
+        _filesByFolder
             .SelectMany(f => f)
             .Select(f => f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting) ? setting.Value : null)
             .OfType<string>()
-            .Where(value => !string.IsNullOrWhiteSpace(value) && !IsEvidence(value, isOverlay: false));
+            .Where(value => !string.IsNullOrWhiteSpace(value) && !MayApplyInProduction(value, isOverlay: false));
 
     /// <summary>Returns a key's value in one environment.</summary>
     /// <remarks>App-specific files override <c>appsettings</c>, and an environment's file overrides its base file.</remarks>
-    private static ConfigurationValue? Effective(IReadOnlyList<File> folder, string? environment, string key)
+    private static ConfigurationValue? GetEffectiveValue(
+        IReadOnlyList<ParsedConfigurationFile> folder,
+        string? environment,
+        string key
+    )
     {
         foreach (var isAppSpecific in new[] { true, false })
         {
@@ -150,7 +159,7 @@ internal sealed class ConfigurationView
                         );
                     if (isWanted && file.Settings.TryGetValue(key, out var setting))
                     {
-                        return IsEvidence(setting.Value, isOverlay) ? Value(file, setting) : null;
+                        return MayApplyInProduction(setting.Value, isOverlay) ? CreateValue(file, setting) : null;
                     }
                 }
             }
@@ -160,7 +169,7 @@ internal sealed class ConfigurationView
     }
 
     /// <summary>Returns false for an empty value, which is set elsewhere, and for a loopback address in a base file.</summary>
-    private static bool IsEvidence(string? value, bool isOverlay)
+    private static bool MayApplyInProduction(string? value, bool isOverlay)
     {
         if (string.IsNullOrWhiteSpace(value))
         {
@@ -174,12 +183,12 @@ internal sealed class ConfigurationView
 
         var endpoints = EndpointParser.Parse(value!).Endpoints;
         return endpoints.Count == 0
-            || endpoints.Any(e => HostClassifier.Classify(e.Host, HostContext.Empty).Class != HostClass.Loopback);
+            || endpoints.Any(e => HostClassifier.Classify(e.Host, HostClassifierOptions.Empty).Class != HostClass.Loopback);
     }
 
-    private static ConfigurationValue Value(File file, JsonSetting setting)
+    private static ConfigurationValue CreateValue(ParsedConfigurationFile file, JsonSetting setting)
     {
-        var at = setting.ValueAt;
+        var at = setting.ValuePosition;
         var span = new TextSpan(at.Offset, setting.ValueLength);
         var lines = new LinePositionSpan(
             new LinePosition(at.Line - 1, at.Column - 1),
@@ -188,12 +197,12 @@ internal sealed class ConfigurationView
         return new ConfigurationValue(setting.Value!, file.Path, file.Name.Environment, Location.Create(file.Path, span, lines));
     }
 
-    private static IReadOnlyDictionary<string, JsonSetting> Read(SourceText text)
+    private static IReadOnlyDictionary<string, JsonSetting> ParseSettings(SourceText text)
     {
         var settings = new Dictionary<string, JsonSetting>(StringComparer.OrdinalIgnoreCase);
         if (JsonReader.Parse(text.ToString()).Root is { } root)
         {
-            foreach (var setting in JsonSettings.Flatten(root))
+            foreach (var setting in JsonSettingsFlattener.Flatten(root))
             {
                 settings[setting.Key] = setting;
             }
@@ -202,13 +211,17 @@ internal sealed class ConfigurationView
         return settings;
     }
 
-    private static string FolderOf(string path)
+    private static string GetFolder(string path)
     {
         var slash = path.LastIndexOfAny(['/', '\\']);
         return slash < 0 ? "" : path.Substring(0, slash);
     }
 
-    private sealed record File(string Path, ConfigurationFileName Name, IReadOnlyDictionary<string, JsonSetting> Settings);
+    private sealed record ParsedConfigurationFile(
+        string Path,
+        ConfigurationFileName Name,
+        IReadOnlyDictionary<string, JsonSetting> Settings
+    );
 }
 
 /// <summary>The parsed name of a configuration file.</summary>

@@ -20,44 +20,44 @@ internal sealed class LocalWrites
                 case IVariableDeclaratorOperation declarator:
                     if (declarator.GetVariableInitializer() is { } initializer)
                     {
-                        _writes.GetOrNew(declarator.Symbol).Add((initializer.Value, true));
+                        _writes.GetOrAddNew(declarator.Symbol).Add((initializer.Value, true));
                     }
 
                     break;
                 case ISimpleAssignmentOperation { Target: ILocalReferenceOperation target } assignment:
-                    _writes.GetOrNew(target.Local).Add((assignment.Value, true));
+                    _writes.GetOrAddNew(target.Local).Add((assignment.Value, true));
                     break;
                 case IDeclarationExpressionOperation { Expression: ILocalReferenceOperation declared }:
-                    _writes.GetOrNew(declared.Local).Add((operation, false));
+                    _writes.GetOrAddNew(declared.Local).Add((operation, false));
                     break;
                 case IDeclarationPatternOperation { DeclaredSymbol: ILocalSymbol pattern }:
-                    _writes.GetOrNew(pattern).Add((operation, false));
+                    _writes.GetOrAddNew(pattern).Add((operation, false));
                     break;
                 case ICompoundAssignmentOperation { Target: ILocalReferenceOperation target }:
-                    _writes.GetOrNew(target.Local).Add((operation, false));
+                    _writes.GetOrAddNew(target.Local).Add((operation, false));
                     break;
                 case ICoalesceAssignmentOperation { Target: ILocalReferenceOperation target }:
-                    _writes.GetOrNew(target.Local).Add((operation, false));
+                    _writes.GetOrAddNew(target.Local).Add((operation, false));
                     break;
                 case IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref, Value: ILocalReferenceOperation passed }:
-                    _writes.GetOrNew(passed.Local).Add((operation, false));
+                    _writes.GetOrAddNew(passed.Local).Add((operation, false));
                     break;
             }
         }
     }
 
     /// <summary>Returns the only value assigned to a local; null if there is none, more than one, or an unknown one.</summary>
-    public static IOperation? Single(ILocalReferenceOperation reference) =>
+    public static IOperation? GetSingleValue(ILocalReferenceOperation reference) =>
         GetWrites(reference) is [(var value, true)] ? value : null;
 
     /// <summary>
     /// Returns all values of a local. For a write without a known value, such as <c>out x</c>, returns the write.
     /// </summary>
-    public static IEnumerable<IOperation> GetAll(ILocalReferenceOperation reference) =>
+    public static IEnumerable<IOperation> GetAllValues(ILocalReferenceOperation reference) =>
         GetWrites(reference).Select(w => w.Source);
 
     private static List<(IOperation Source, bool IsValue)> GetWrites(ILocalReferenceOperation reference) =>
-        Cache.GetValue(reference.Root(), r => new LocalWrites(r))._writes.TryGetValue(reference.Local, out var writes)
+        Cache.GetValue(reference.GetRootOperation(), r => new LocalWrites(r))._writes.TryGetValue(reference.Local, out var writes)
             ? writes
             : [];
 }

@@ -7,7 +7,7 @@ internal sealed record RouteValues(string? Area, string Controller, string Actio
 {
     public static string[] Keys { get; } = ["area", "controller", "action"];
 
-    public string? Find(string key) =>
+    public string? GetValue(string key) =>
         key.ToLowerInvariant() switch
         {
             "area" => Area,
@@ -21,14 +21,14 @@ internal sealed class ConventionalRoutes(WebApplicationModel web)
 {
     private const string DefaultPattern = "{controller=Home}/{action=Index}/{id?}";
 
-    private static readonly Regex Parameter = new(@"\{(area|controller|action)\b[^{}]*\}", RegexOptions.IgnoreCase);
+    private static readonly Regex RouteParameterPattern = new(@"\{(area|controller|action)\b[^{}]*\}", RegexOptions.IgnoreCase);
 
-    private readonly IReadOnlyList<Call?> _mappings =
+    private readonly IReadOnlyList<EvaluatedCall?> _mappings =
         web.Graph.Log.Find("MapControllers", "UseMvc").Count > 0
-            ? [.. web.Graph.Log.Find(MappingNames)]
-            : web.GetMappings(MappingNames);
+            ? [.. web.Graph.Log.Find(MappingMethodNames)]
+            : web.GetMappings(MappingMethodNames);
 
-    public static string[] MappingNames { get; } =
+    public static string[] MappingMethodNames { get; } =
     [
         "MapControllerRoute",
         "MapDefaultControllerRoute",
@@ -39,33 +39,33 @@ internal sealed class ConventionalRoutes(WebApplicationModel web)
     ];
 
     /// <summary>Returns the path of an action for each pattern that can select it.</summary>
-    public IEnumerable<(string Path, Call? Mapping)> GetPaths(RouteValues values)
+    public IEnumerable<(string Path, EvaluatedCall? Mapping)> GetPaths(RouteValues values)
     {
         foreach (var mapping in _mappings)
         {
             var pattern = GetPattern(mapping, values);
-            var parameters = Parameter
+            var parameters = RouteParameterPattern
                 .Matches(pattern)
                 .Cast<Match>()
                 .Select(match => match.Groups[1].Value.ToLowerInvariant())
                 .ToList();
-            var selects = RouteValues.Keys.All(key =>
+            var isMatch = RouteValues.Keys.All(key =>
                 parameters.Contains(key)
-                    ? values.Find(key) is not null
-                    : string.Equals(GetDefault(mapping, key), values.Find(key), StringComparison.OrdinalIgnoreCase)
+                    ? values.GetValue(key) is not null
+                    : string.Equals(GetDefaultRouteValue(mapping, key), values.GetValue(key), StringComparison.OrdinalIgnoreCase)
             );
-            if (selects && (GetArea(mapping) is not { } area || area.Equals(values.Area, StringComparison.OrdinalIgnoreCase)))
+            if (isMatch && (GetArea(mapping) is not { } area || area.Equals(values.Area, StringComparison.OrdinalIgnoreCase)))
             {
-                yield return (Parameter.Replace(pattern, match => values.Find(match.Groups[1].Value)!), mapping);
+                yield return (RouteParameterPattern.Replace(pattern, match => values.GetValue(match.Groups[1].Value)!), mapping);
             }
         }
     }
 
-    private static bool HasArea(Call? mapping) => mapping?.Name is "MapAreaControllerRoute" or "MapAreaRoute";
+    private static bool HasArea(EvaluatedCall? mapping) => mapping?.Name is "MapAreaControllerRoute" or "MapAreaRoute";
 
-    private static string? GetArea(Call? mapping) => HasArea(mapping) ? mapping![1].AsString : null;
+    private static string? GetArea(EvaluatedCall? mapping) => HasArea(mapping) ? mapping![1].AsString : null;
 
-    private static string GetPattern(Call? mapping, RouteValues values) =>
+    private static string GetPattern(EvaluatedCall? mapping, RouteValues values) =>
         mapping switch
         {
             null when values.Area is not null => "{area}/" + DefaultPattern,
@@ -73,7 +73,7 @@ internal sealed class ConventionalRoutes(WebApplicationModel web)
             _ => WebApplicationModel.GetTemplate(mapping, HasArea(mapping) ? 2 : 1).TrimStart('~'),
         };
 
-    private static string? GetDefault(Call? mapping, string key)
+    private static string? GetDefaultRouteValue(EvaluatedCall? mapping, string key)
     {
         var defaults = mapping?.FindArgument("defaults", HasArea(mapping) ? 3 : 2) as Instance;
         var value = defaults

@@ -2,10 +2,10 @@ namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Models the MVC filters of an action or page handler: global filters, attributes and the class itself.</summary>
 /// <param name="graph">The call graph.</param>
-/// <param name="methods"><see cref="ActionMethods"/> or <see cref="PageMethods"/>.</param>
+/// <param name="methods"><see cref="ActionFilterMethodNames"/> or <see cref="PageFilterMethodNames"/>.</param>
 internal sealed class MvcFilters(CallGraph graph, string[] methods)
 {
-    private static readonly string[] CommonMethods =
+    private static readonly string[] CommonMethodNames =
     [
         "OnAuthorization",
         "OnAuthorizationAsync",
@@ -17,16 +17,16 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         "OnResultExecutionAsync",
     ];
 
-    private readonly Dictionary<AttributeData, CallNode> _attributes = [];
-    private List<(Call Call, CallNode Node)>? _global;
+    private readonly Dictionary<AttributeData, CallNode> _attributeFilters = [];
+    private List<(EvaluatedCall Call, CallNode Node)>? _globalFilters;
 
     /// <summary>The filter methods that run around an action. Exception filters are omitted: they run after a failure.</summary>
-    public static string[] ActionMethods { get; } =
-    [.. CommonMethods, "OnActionExecuting", "OnActionExecuted", "OnActionExecutionAsync"];
+    public static string[] ActionFilterMethodNames { get; } =
+    [.. CommonMethodNames, "OnActionExecuting", "OnActionExecuted", "OnActionExecutionAsync"];
 
-    public static string[] PageMethods { get; } =
+    public static string[] PageFilterMethodNames { get; } =
     [
-        .. CommonMethods,
+        .. CommonMethodNames,
         "OnPageHandlerSelected",
         "OnPageHandlerSelectionAsync",
         "OnPageHandlerExecuting",
@@ -37,23 +37,28 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
     /// <param name="scope">The entry point.</param>
     /// <param name="owner">The controller or page model.</param>
     /// <param name="attributes">The attributes of the action and of its class.</param>
-    public void AddTo(CallScope scope, Value owner, IEnumerable<AttributeData> attributes)
+    public void AddToEntryPoint(CallScope scope, Value owner, IEnumerable<AttributeData> attributes)
     {
-        _global ??=
+        _globalFilters ??=
         [
             .. from call in graph.Log.Find("Add", "AddService", "Insert")
             where call.ReceiverType?.Name == "FilterCollection"
-            select (call, Handlers.CreateStep(graph, call.NameSyntax, step => Run(RequestPipeline.GetObject(call, step), step))),
+            select (
+                call,
+                HandlerInvoker.CreateSharedStep(graph, call.NameSyntax, step =>
+                    RunFilter(RequestPipeline.GetOrCreateTargetObject(call, step), step)
+                )
+            ),
         ];
-        foreach (var (call, node) in _global)
+        foreach (var (call, node) in _globalFilters)
         {
-            (scope with { Location = call.NameSyntax }).When(call.Condition).AddEdge(node);
+            (scope with { Location = call.NameSyntax }).WithCondition(call.Condition).AddEdge(node);
         }
 
-        Handlers.Call(owner, scope with { IsFilter = true }, methods);
+        HandlerInvoker.CallWithInjection(owner, scope with { IsFilter = true }, methods);
         foreach (var attribute in attributes.Where(IsFilter))
         {
-            scope.AddEdge(_attributes.GetOrAdd(attribute, CreateFilter));
+            scope.AddEdge(_attributeFilters.GetOrAdd(attribute, CreateFilter));
         }
     }
 
@@ -64,29 +69,33 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
     private CallNode CreateFilter(AttributeData attribute)
     {
         var call = attribute.ToCall(graph);
-        return Handlers.CreateStep(graph, call.Syntax, step =>
+        return HandlerInvoker.CreateSharedStep(graph, call.Syntax, step =>
         {
             var filter = call.DeclaringType is { IsSource: true }
                 ? AttributeValues.Instantiate(attribute, step with { IsFilter = false })
-                : RequestPipeline.GetObject(call, step);
-            Run(filter, step);
+                : RequestPipeline.GetOrCreateTargetObject(call, step);
+            RunFilter(filter, step);
         });
     }
 
-    private void Run(Value filter, CallScope scope)
+    private void RunFilter(Value filter, CallScope scope)
     {
-        Handlers.Call(filter, scope, methods);
+        HandlerInvoker.CallWithInjection(filter, scope, methods);
         if (filter is not Instance { Type: { } type } || type.FindLibraryType("IFilterFactory") is null)
         {
             return;
         }
 
         // A filter factory attribute either creates the filter or passes the filter's type to its base class.
-        Handlers.Call((scope with { IsFilter = false }).CallByName(filter, "CreateInstance"), scope, methods);
+        HandlerInvoker.CallWithInjection((scope with { IsFilter = false }).CallByName(filter, "CreateInstance"), scope, methods);
         var arguments = type.Supertypes.Where(supertype => !supertype.IsSource).SelectMany(supertype => supertype.Arguments);
         foreach (var named in arguments.Concat(GetTypesPassedToBase(type)).Where(named => named.IsSource))
         {
-            Handlers.Call(Handlers.Create(named, scope with { IsFilter = false }), scope, methods);
+            HandlerInvoker.CallWithInjection(
+                HandlerInvoker.CreateInstance(named, scope with { IsFilter = false }),
+                scope,
+                methods
+            );
         }
     }
 

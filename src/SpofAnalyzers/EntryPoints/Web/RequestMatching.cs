@@ -4,12 +4,12 @@ namespace SpofAnalyzers.EntryPoints;
 internal static class RequestMatching
 {
     /// <summary>Marks the end of a path to which nothing can be appended.</summary>
-    private const string End = "/?";
+    private const string EndOfPathMarker = "/?";
 
     /// <summary>
     /// Returns true if a test holds for all requests of an entry point, false if it holds for none, and otherwise null.
     /// </summary>
-    public static bool? Evaluate(ConditionVariable variable, Entry entry)
+    public static bool? Evaluate(ConditionVariable variable, ProgramEntryPoint entry)
     {
         if (
             variable.Kind != VariableKind.Request
@@ -27,11 +27,11 @@ internal static class RequestMatching
         }
 
         var open = template.IndexOf('{');
-        var path = open >= 0 ? template.Substring(0, open) : template.Split('?')[0].TrimEnd('/') + End;
+        var path = open >= 0 ? template.Substring(0, open) : template.Split('?')[0].TrimEnd('/') + EndOfPathMarker;
         var expected = test switch
         {
-            RequestTest.Equal => text.TrimEnd('/') + End,
-            RequestTest.StartsWithSegments => text.TrimEnd('/') + "/",
+            RequestComparison.Equal => text.TrimEnd('/') + EndOfPathMarker,
+            RequestComparison.StartsWithSegments => text.TrimEnd('/') + "/",
             _ => text,
         };
         if (path.StartsWith(expected, StringComparison.OrdinalIgnoreCase))

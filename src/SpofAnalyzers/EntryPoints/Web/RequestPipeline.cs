@@ -3,10 +3,10 @@ namespace SpofAnalyzers.EntryPoints;
 /// <summary>Models the steps before a handler: middleware, endpoint filters, and gRPC, hub and consumer filters.</summary>
 internal sealed class RequestPipeline(WebApplicationModel web)
 {
-    private const string SomeRequests = "only some requests pass through this step";
+    private const string ConditionalStepReason = "only some requests pass through this step";
 
     /// <summary>The names of the methods whose callbacks configure the whole pipeline, not a branch.</summary>
-    private static readonly HashSet<string> HostCallbacks =
+    private static readonly HashSet<string> HostCallbackNames =
     [
         "Configure",
         "ConfigureWebHost",
@@ -16,7 +16,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     ];
 
     /// <summary>The registration method, base type, filter methods and entry point category of each kind of filter.</summary>
-    private static readonly (string Call, string BaseType, string[] Methods, EntryCategory Category)[] Filters =
+    private static readonly (string Call, string BaseType, string[] Methods, EntryCategory Category)[] FilterKinds =
     [
         (
             "Add",
@@ -34,99 +34,113 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     ];
 
     private readonly CallGraph _graph = web.Graph;
-    private readonly Dictionary<Call, CallNode> _endpointFilters = [];
-    private List<Step>? _middleware;
-    private ILookup<EntryCategory, Step>? _filters;
+    private readonly Dictionary<EvaluatedCall, CallNode> _endpointFilters = [];
+    private List<PipelineStep>? _middleware;
+    private ILookup<EntryCategory, PipelineStep>? _filters;
 
     /// <summary>Returns the condition under which a request enters a pipeline branch.</summary>
-    public static Condition EvaluatePredicate(Call branch, CallGraph graph)
+    public static Condition EvaluatePredicate(EvaluatedCall branch, CallGraph graph)
     {
-        var test = Test.From((graph.CreateScope(branch.Syntax) with { IsFilter = true }).Invoke(branch[0]));
-        return test.WhenTrue.And(test.WhenFalse.Not().Or(CreateUncertainty(branch)));
+        var test = SymbolicBoolean.From((graph.CreateScope(branch.Syntax) with { IsFilter = true }).Invoke(branch[0]));
+        return test.WhenTrue.And(test.WhenFalse.Not().Or(CreateUnknownCondition(branch)));
     }
 
     /// <summary>Returns true if the call supplies the builder of a pipeline branch to its callback.</summary>
-    public static bool IsBranch(Call link) => link.IsCallback && !HostCallbacks.Contains(link.Name);
+    public static bool IsBranch(EvaluatedCall link) => link.IsCallback && !HostCallbackNames.Contains(link.Name);
 
     /// <summary>Adds the shared steps to an entry point.</summary>
-    public void AddTo(Entry entry)
+    public void AddToEntryPoint(ProgramEntryPoint entry)
     {
         _filters ??= FindFilters();
-        IEnumerable<Step> steps = _filters[entry.Category];
+        IEnumerable<PipelineStep> steps = _filters[entry.Category];
         if (entry.IsWeb)
         {
             _middleware ??=
             [
                 .. _graph.Log.Find("UseMiddleware", "Use").Select(CreateMiddleware).Where(step => step.Node.Edges.Count > 0),
             ];
-            steps = steps.Concat(_middleware.Where(step => IsInBranchOf(step.Call, entry)));
+            steps = steps.Concat(_middleware.Where(step => IsOnBranchOfEntry(step.Call, entry)));
         }
 
         foreach (var step in steps)
         {
-            (entry.Scope with { Location = step.Call.NameSyntax }).When(step.Condition).AddEdge(step.Node);
+            (entry.Scope with { Location = step.Call.NameSyntax }).WithCondition(step.Condition).AddEdge(step.Node);
         }
     }
 
-    public void AddEndpointFilter(Call filter, CallScope scope) =>
-        scope.AddEdge(_endpointFilters.GetOrAdd(filter, _ => Handlers.CreateStep(_graph, filter.NameSyntax, step =>
+    public void AddEndpointFilter(EvaluatedCall filter, CallScope scope) =>
+        scope.AddEdge(_endpointFilters.GetOrAdd(filter, _ => HandlerInvoker.CreateSharedStep(_graph, filter.NameSyntax, step =>
                 {
                     if (filter.Name == "AddEndpointFilterFactory")
                     {
-                        Handlers.Invoke((step with { Edges = null }).Invoke(filter[0], Value.Unknown, Value.NextStep), step);
+                        HandlerInvoker.InvokeWithInjection(
+                            (step with { Edges = null }).Invoke(filter[0], Value.Unknown, Value.NextStep),
+                            step
+                        );
                     }
                     else if (filter.Callback is { } function)
                     {
-                        Handlers.Invoke(function, step);
+                        HandlerInvoker.InvokeWithInjection(function, step);
                     }
                     else
                     {
-                        Handlers.Call(GetObject(filter, step), step, "InvokeAsync");
+                        HandlerInvoker.CallWithInjection(GetOrCreateTargetObject(filter, step), step, "InvokeAsync");
                     }
                 })));
 
     /// <summary>Returns the source object passed to the call, or else a new instance of the source class that it names.</summary>
-    public static Value GetObject(Call call, CallScope scope)
+    public static Value GetOrCreateTargetObject(EvaluatedCall call, CallScope scope)
     {
-        var given = call.Values.OfType<Instance>().FirstOrDefault(instance => instance.Type is { IsSource: true });
+        var given = call.ArgumentValues.OfType<Instance>().FirstOrDefault(instance => instance.Type is { IsSource: true });
         var type = call.GetNamedTypes().LastOrDefault(candidate => candidate.IsSource);
-        return given ?? (type is null ? Value.Unknown : Handlers.Create(type, scope with { IsFilter = false }));
+        return given ?? (type is null ? Value.Unknown : HandlerInvoker.CreateInstance(type, scope with { IsFilter = false }));
     }
 
-    private static Condition CreateUncertainty(Call call) =>
-        Condition.Test(new(VariableKind.Choice, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.Span}", SomeRequests));
+    private static Condition CreateUnknownCondition(EvaluatedCall call) =>
+        Condition.CreateEqualityTest(
+            new(VariableKind.Choice, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.Span}", ConditionalStepReason)
+        );
 
     /// <summary>
     /// Returns true if the middleware applies to the entry point. A branch that does not rejoin the pipeline serves only the
     /// routes that are mapped in it.
     /// </summary>
-    private static bool IsInBranchOf(Call middleware, Entry entry) =>
+    private static bool IsOnBranchOfEntry(EvaluatedCall middleware, ProgramEntryPoint entry) =>
         middleware
             .GetChain()
             .Where(IsSeparateBranch)
-            .All(branch => entry.Mapping?.GetChain().Any(link => link.Syntax == branch.Syntax) == true);
+            .All(branch => entry.MappingCall?.GetChain().Any(link => link.Syntax == branch.Syntax) == true);
 
-    private static bool IsSeparateBranch(Call link) =>
+    private static bool IsSeparateBranch(EvaluatedCall link) =>
         link is { IsCallback: true, Name: "Map" or "MapWhen" or "UseExceptionHandler" or "UseStatusCodePages" };
 
-    private Step CreateMiddleware(Call call)
+    private PipelineStep CreateMiddleware(EvaluatedCall call)
     {
         var condition = call.Condition;
         foreach (var branch in call.GetChain().Where(link => IsBranch(link) && !IsSeparateBranch(link)))
         {
-            condition = condition.And(branch.Name == "UseWhen" ? EvaluatePredicate(branch, _graph) : CreateUncertainty(branch));
+            condition = condition.And(
+                branch.Name == "UseWhen" ? EvaluatePredicate(branch, _graph) : CreateUnknownCondition(branch)
+            );
         }
 
-        return new(call, Handlers.CreateStep(_graph, call.NameSyntax, scope => RunMiddleware(call, scope)), condition);
+        return new(
+            call,
+            HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, scope => RunMiddleware(call, scope)),
+            condition
+        );
     }
 
-    private void RunMiddleware(Call call, CallScope scope)
+    private void RunMiddleware(EvaluatedCall call, CallScope scope)
     {
         if (call.Name == "Use")
         {
             // A function with one parameter receives the next step and returns the middleware.
             var isFactory = call[0] is Function { Method.Parameters.Length: 1 };
-            Handlers.Invoke(isFactory ? (scope with { Edges = null }).Invoke(call[0], Value.NextStep) : call[0], scope);
+            HandlerInvoker.InvokeWithInjection(
+                isFactory ? (scope with { Edges = null }).Invoke(call[0], Value.NextStep) : call[0],
+                scope
+            );
         }
         else if (call.GetNamedTypes().FirstOrDefault() is { IsSource: true } type)
         {
@@ -134,29 +148,33 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             var given = (call.Arguments.LastOrDefault()?.Value as Instance)?.Elements?.ConvertAll(element => element.Value) ?? [];
             var creator = scope with { IsFilter = false };
             var middleware = type.FindLibraryType("IMiddleware") is null
-                ? _graph.CreateObjects(areSingletons: true, () =>
+                ? _graph.RunWithObjectLifetime(areSingletons: true, () =>
                     _graph.Services.Construct(type, given, creator with { Edges = null })
                 )
                 : _graph.Services.Resolve(type, creator);
-            Handlers.Call(middleware, scope, "InvokeAsync", "Invoke");
+            HandlerInvoker.CallWithInjection(middleware, scope, "InvokeAsync", "Invoke");
         }
     }
 
-    private ILookup<EntryCategory, Step> FindFilters() =>
+    private ILookup<EntryCategory, PipelineStep> FindFilters() =>
         (
-            from filter in Filters
+            from filter in FilterKinds
             from call in _graph.Log.Find(filter.Call)
             from type in call.GetNamedTypes()
             where type.IsSource && type.FindLibraryType(filter.BaseType) is not null
             let isForOneMessage = filter.Category == EntryCategory.Consumer && type.Arguments.IsEmpty
-            let node = Handlers.CreateStep(_graph, call.NameSyntax, scope =>
-                Handlers.Call(Handlers.Create(type, scope), scope, filter.Methods)
+            let node = HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, scope =>
+                HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(type, scope), scope, filter.Methods)
             )
             select (
                 filter.Category,
-                Step: new Step(call, node, isForOneMessage ? call.Condition.And(CreateUncertainty(call)) : call.Condition)
+                Step: new PipelineStep(
+                    call,
+                    node,
+                    isForOneMessage ? call.Condition.And(CreateUnknownCondition(call)) : call.Condition
+                )
             )
         ).ToLookup(pair => pair.Category, pair => pair.Step);
 
-    private sealed record Step(Call Call, CallNode Node, Condition Condition);
+    private sealed record PipelineStep(EvaluatedCall Call, CallNode Node, Condition Condition);
 }

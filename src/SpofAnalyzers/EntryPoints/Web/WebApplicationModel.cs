@@ -3,9 +3,14 @@ namespace SpofAnalyzers.EntryPoints;
 /// <summary>Represents the ASP.NET Core configuration from the startup code, shared by the route finders.</summary>
 internal sealed class WebApplicationModel
 {
-    private static readonly HashSet<string> Applications = ["WebApplication", "IApplicationBuilder", "IEndpointRouteBuilder"];
+    private static readonly HashSet<string> ApplicationBuilderTypeNames =
+    [
+        "WebApplication",
+        "IApplicationBuilder",
+        "IEndpointRouteBuilder",
+    ];
 
-    private readonly ILookup<Call, Call> _conventions;
+    private readonly ILookup<EvaluatedCall, EvaluatedCall> _conventions;
     private readonly string _pathBase;
     private readonly bool _hasUnknownMappings;
 
@@ -19,29 +24,29 @@ internal sealed class WebApplicationModel
                 ? only[0].AsString ?? ""
                 : "";
         _conventions = graph
-            .Log.StartupCalls.Where(call => call.Kind == CallKind.Method && !IsMapping(call) && call.Previous is not null)
+            .Log.StartupCalls.Where(call => call.Kind == CallKind.Method && !IsMapping(call) && call.PreviousInChain is not null)
             .ToLookup(call => call.GetChain().FirstOrDefault(IsMapping) ?? call);
         _hasUnknownMappings =
             graph.Program.Compilations[0].Options.OutputKind == OutputKind.DynamicallyLinkedLibrary
-            || graph.Log.StartupCalls.Any(IsUnknownSetup);
+            || graph.Log.StartupCalls.Any(IsUnmodeledSetupCall);
     }
 
     public CallGraph Graph { get; }
 
-    public Authorization Authorization { get; }
+    public AuthorizationModel Authorization { get; }
 
     public RequestPipeline Pipeline { get; }
 
     /// <summary>Returns the template that an argument supplies. Unknown parts are shown as parameters.</summary>
-    public static string GetTemplate(Call call, int position = 0)
+    public static string GetTemplate(EvaluatedCall call, int position = 0)
     {
         var argument = call.Arguments.FirstOrDefault(candidate => candidate.Position == position);
         return TextIntrinsics.ToTemplate(argument?.Value ?? Value.Unknown)
-            ?? TextIntrinsics.GetHoleName(argument?.Operation?.Syntax);
+            ?? TextIntrinsics.FormatPlaceholder(argument?.Operation?.Syntax);
     }
 
     /// <summary>Returns the path of the groups and pipeline branches on which a call is made.</summary>
-    public static string GetPrefix(Call? mapping) =>
+    public static string GetPrefix(EvaluatedCall? mapping) =>
         (mapping?.GetChain().Skip(1) ?? [])
             .Where(link => link.Name == "MapGroup" || link is { Name: "Map", IsCallback: true })
             .Aggregate("", (inner, link) => RouteNames.Join(GetTemplate(link), inner));
@@ -50,46 +55,46 @@ internal sealed class WebApplicationModel
     /// Returns the calls that map a kind of endpoint. If there are none but an unmodeled library configures the application,
     /// returns a single null element, because that library may map them.
     /// </summary>
-    public IReadOnlyList<Call?> GetMappings(params string[] names)
+    public IReadOnlyList<EvaluatedCall?> GetMappings(params string[] names)
     {
-        IReadOnlyList<Call?> calls = Graph.Log.Find(names);
+        IReadOnlyList<EvaluatedCall?> calls = Graph.Log.Find(names);
         return calls.Count == 0 && _hasUnknownMappings ? [null] : calls;
     }
 
     /// <summary>
     /// Returns the calls, such as <c>RequireAuthorization</c>, that apply to a mapping or to one of its groups.
     /// </summary>
-    public List<Call> GetConventions(Call? mapping) =>
+    public List<EvaluatedCall> GetConventions(EvaluatedCall? mapping) =>
         [.. (mapping?.GetChain() ?? []).SelectMany(link => _conventions[link]).Distinct()];
 
     /// <summary>Creates an entry point for a route, with the endpoint filters and the authorization that apply to it.</summary>
-    public Entry CreateEndpoint(
+    public ProgramEntryPoint CreateEndpoint(
         EntryCategory category,
         string name,
         CallScope scope,
-        Call? mapping,
+        EvaluatedCall? mapping,
         IEnumerable<AttributeData> attributes,
-        IEnumerable<Call>? pageConventions = null
+        IEnumerable<EvaluatedCall>? pageConventions = null
     )
     {
-        var entry = new Entry(category, name, scope)
+        var entry = new ProgramEntryPoint(category, name, scope)
         {
-            Mapping = mapping,
+            MappingCall = mapping,
             Attributes = [.. attributes],
             Condition = mapping?.Condition ?? Condition.True,
         };
-        List<Call> conventions = [.. GetConventions(mapping), .. pageConventions ?? []];
+        List<EvaluatedCall> conventions = [.. GetConventions(mapping), .. pageConventions ?? []];
         foreach (var filter in conventions.Where(call => call.Name is "AddEndpointFilter" or "AddEndpointFilterFactory"))
         {
-            Pipeline.AddEndpointFilter(filter, scope.When(filter.Condition.Assume(entry.Condition)));
+            Pipeline.AddEndpointFilter(filter, scope.WithCondition(filter.Condition.Assume(entry.Condition)));
         }
 
-        Authorization.AddTo(entry, conventions);
+        Authorization.AddToEntryPoint(entry, conventions);
         return entry;
     }
 
     /// <summary>Adds the path base to the name of a route and redacts possible secrets.</summary>
-    public Entry CompleteName(Entry entry)
+    public ProgramEntryPoint NormalizeRouteName(ProgramEntryPoint entry)
     {
         if (
             entry.Category is not (EntryCategory.Route or EntryCategory.Health)
@@ -105,12 +110,12 @@ internal sealed class WebApplicationModel
         };
     }
 
-    private static bool IsMapping(Call call) =>
+    private static bool IsMapping(EvaluatedCall call) =>
         call.Name.StartsWith("Map", StringComparison.Ordinal) && !call.IsCallback && call.Name != "MapToApiVersion";
 
-    private static bool IsUnknownSetup(Call call) =>
+    private static bool IsUnmodeledSetupCall(EvaluatedCall call) =>
         call is { Kind: CallKind.Method, ReceiverType.Name: var receiver }
-        && Applications.Contains(receiver)
+        && ApplicationBuilderTypeNames.Contains(receiver)
         && call.DeclaringType?.Symbol.ContainingAssembly?.Name.StartsWith("Microsoft.", StringComparison.Ordinal) != true
         && call.DeclaringType is not { IsSystem: true };
 }

@@ -6,16 +6,16 @@ namespace SpofAnalyzers.Flow;
 /// </summary>
 internal sealed class DependencyTable
 {
-    private const string SeveralReason = "the code may use any of several connections";
+    private const string AmbiguousConnectionReason = "the code may use any of several connections";
 
     private readonly ILookup<(SyntaxTree?, int), RemoteDependency> _byCreation;
     private readonly ILookup<(SyntaxTree?, int), (RemoteDependency Dependency, int End)> _byCall;
     private readonly ILookup<string, RemoteDependency> _byType;
     private readonly Dictionary<string, ClosedType> _aliases = new(StringComparer.Ordinal);
-    private readonly Dictionary<(ClosedType, Value?), Connection?> _typeConnections = [];
+    private readonly Dictionary<(ClosedType, Value?), ClientConnection?> _typeConnections = [];
     private readonly Dictionary<string, RemoteDependency> _added = new(StringComparer.Ordinal);
-    private readonly Dictionary<Connection, IReadOnlyList<Target>> _targets = [];
-    private readonly List<Connection> _created = [];
+    private readonly Dictionary<ClientConnection, IReadOnlyList<DependencyTarget>> _targets = [];
+    private readonly List<ClientConnection> _created = [];
     private readonly string _idPrefix;
 
     /// <param name="dependencies">The dependencies that fact extraction found.</param>
@@ -23,7 +23,7 @@ internal sealed class DependencyTable
     /// <param name="idPrefix">The ID prefix for dependencies that only the interpreter finds.</param>
     public DependencyTable(IReadOnlyList<RemoteDependency> dependencies, LibraryModels models, string idPrefix = "")
     {
-        Declared = dependencies;
+        ExtractedDependencies = dependencies;
         Models = models;
         _idPrefix = idPrefix;
         _byCreation = dependencies.ToLookup(dependency =>
@@ -40,15 +40,15 @@ internal sealed class DependencyTable
             .ToLookup(pair => pair.name, pair => pair.dependency, StringComparer.Ordinal);
     }
 
-    public IReadOnlyList<RemoteDependency> Declared { get; }
+    public IReadOnlyList<RemoteDependency> ExtractedDependencies { get; }
 
     public LibraryModels Models { get; }
 
     /// <summary>The dependencies that the interpreter found in addition to the declared ones.</summary>
-    public IEnumerable<RemoteDependency> Added => _added.Values;
+    public IEnumerable<RemoteDependency> AddedDependencies => _added.Values;
 
     /// <summary>Returns the dependencies whose client a call creates or registers.</summary>
-    public IReadOnlyList<RemoteDependency> FindCreatedBy(Call call) =>
+    public IReadOnlyList<RemoteDependency> FindCreatedBy(EvaluatedCall call) =>
         call.Kind is CallKind.Method or CallKind.Construction
         && _byCreation.Contains((call.Syntax.SyntaxTree, call.NameSyntax.SpanStart))
             ? [.. _byCreation[(call.Syntax.SyntaxTree, call.NameSyntax.SpanStart)]]
@@ -63,33 +63,33 @@ internal sealed class DependencyTable
         }
 
         // All calls in a fluent chain start at the same position, so the name or the end of the span tells them apart.
-        var name = new Call(CallKind.Method, "", site).NameSyntax;
+        var name = new EvaluatedCall(CallKind.Method, "", site).NameSyntax;
         var byName = name == site ? [] : _byCall[(site.SyntaxTree, name.SpanStart)];
         var bySpan = _byCall[(site.SyntaxTree, site.SpanStart)].Where(call => call.End == site.Span.End);
         return [.. byName.Concat(bySpan).Select(call => call.Dependency).Distinct()];
     }
 
     /// <summary>Returns the connection for a call that a library model lists as remote, if that library is in source.</summary>
-    public Connection? FindModeledSource(Call call)
+    public ClientConnection? FindModeledSourceConnection(EvaluatedCall call)
     {
         if (call is not { Kind: CallKind.Method, ReceiverType: { IsSource: true } type })
         {
             return null;
         }
 
-        var candidates = _byType[type.Name].Where(dependency => IsListed(dependency.Library)).ToList();
+        var candidates = _byType[type.Name].Where(dependency => IsRemoteCallInModel(dependency.Library)).ToList();
         return candidates.Count == 0 ? null : new(candidates) { ServiceType = type };
 
-        bool IsListed(Library? library) =>
-            library?.Calls?.Include(type.Name, call.Name) == true
+        bool IsRemoteCallInModel(Library? library) =>
+            library?.RemoteCalls?.Contains(type.Name, call.Name) == true
             && library.Namespaces.Any(space => type.Symbol.ToDisplayString().StartsWith(space + ".", StringComparison.Ordinal));
     }
 
     /// <summary>Records that the creation of a client was evaluated.</summary>
-    public void AddCreation(Connection connection) => _created.Add(connection);
+    public void AddCreation(ClientConnection connection) => _created.Add(connection);
 
     /// <summary>Returns the connection that a call has created; null if it creates none.</summary>
-    public Connection? FindCreation(Call call) => _created.Find(connection => connection.Creation == call);
+    public ClientConnection? FindCreation(EvaluatedCall call) => _created.Find(connection => connection.CreationCall == call);
 
     /// <summary>Records that the library types use the target type's server, as <c>UserManager</c> uses its context's.</summary>
     public void AddAlias(IEnumerable<string> typeNames, ClosedType target)
@@ -103,20 +103,20 @@ internal sealed class DependencyTable
     }
 
     /// <summary>Returns the connection of a client of which only the type is known; null if the type is not a client.</summary>
-    public Connection? FindByType(ClosedType type, Value? key = null) =>
+    public ClientConnection? FindByType(ClosedType type, Value? key = null) =>
         _typeConnections.GetOrAdd((type, key), _ => CreateForType(type, key));
 
     /// <summary>Returns the dependencies that a remote call can reach.</summary>
-    public IReadOnlyList<Target> GetTargets(RemoteCall call) =>
-        call.Connection is { Server.IsWeb: true, Resolve: null }
+    public IReadOnlyList<DependencyTarget> GetTargets(RemoteCall call) =>
+        call.Connection is { Server.IsWeb: true, TargetResolver: null }
         && call.Connection.Candidates.All(candidate => candidate.Library is null)
             ? GetHttpTargets(call)
             : GetTargets(call.Connection);
 
     /// <summary>Returns the dependencies of the brokers that the program configures.</summary>
-    public IReadOnlyList<Target> GetBrokers(Server? server = null) =>
-        Choose(
-            [.. Declared.Where(dependency => server is null ? dependency.IsBroker : dependency.Server == server)],
+    public IReadOnlyList<DependencyTarget> GetBrokers(Server? server = null) =>
+        ChooseTargets(
+            [.. ExtractedDependencies.Where(dependency => server is null ? dependency.IsBroker : dependency.Server == server)],
             null,
             "the messages may come from any of several brokers"
         );
@@ -128,7 +128,7 @@ internal sealed class DependencyTable
     {
         var creations = _created
             .Where(created => created.Candidates.Contains(dependency))
-            .Select(created => created.Creation!)
+            .Select(created => created.CreationCall!)
             .ToList();
         return creations.Count > 0 && creations.TrueForAll(ClientIntrinsics.IsRegistration)
             ? creations.Aggregate(Condition.False, (any, creation) => any.Or(creation.Condition))
@@ -136,10 +136,10 @@ internal sealed class DependencyTable
     }
 
     /// <summary>Returns the dependencies of a connection.</summary>
-    public IReadOnlyList<Target> GetTargets(Connection connection) =>
+    public IReadOnlyList<DependencyTarget> GetTargets(ClientConnection connection) =>
         _targets.GetOrAdd(connection, _ =>
-            connection.Resolve?.Invoke()
-            ?? (connection.ServiceType is { } type ? GetTargetsOfType(connection, type) : Refine(connection))
+            connection.TargetResolver?.Invoke()
+            ?? (connection.ServiceType is { } type ? GetTargetsOfType(connection, type) : RefineByAddress(connection))
         );
 
     /// <summary>Adds a dependency that fact extraction did not find. Returns the existing one if its ID is taken.</summary>
@@ -151,7 +151,7 @@ internal sealed class DependencyTable
             : $"{dependency.Server} {string.Join(" ", dependency.Addresses)}".ToLowerInvariant();
 
     /// <summary>Makes targets with different addresses exclusive, unless their conditions already are.</summary>
-    private static List<Target> MakeExclusive(List<Target> targets, string reason)
+    private static List<DependencyTarget> MakeExclusive(List<DependencyTarget> targets, string reason)
     {
         var groups = targets.GroupBy(target => DescribeAddress(target.Dependency)).ToList();
         if (groups.Count == 1)
@@ -178,13 +178,13 @@ internal sealed class DependencyTable
         ];
     }
 
-    private static IEnumerable<ClosedType> GetConfiguredTypes(Connection created) =>
-        created.Creation!.GetChain().SelectMany(call => call.TypeArguments);
+    private static IEnumerable<ClosedType> GetConfiguredTypes(ClientConnection created) =>
+        created.CreationCall!.GetChain().SelectMany(call => call.TypeArguments);
 
-    private static Value? GetServiceKey(Connection created) =>
-        created.Creation!.Name.Contains("Keyed") ? created.Creation[0] : null;
+    private static Value? GetServiceKey(ClientConnection created) =>
+        created.CreationCall!.Name.Contains("Keyed") ? created.CreationCall[0] : null;
 
-    private Connection? CreateForType(ClosedType type, Value? key)
+    private ClientConnection? CreateForType(ClosedType type, Value? key)
     {
         // For a source class, only base classes count: an interface can have the same name as another library's client.
         var related = type.IsSource
@@ -209,7 +209,7 @@ internal sealed class DependencyTable
         ];
         if (candidates.Count == 0 && !type.IsSource && (isContext || type.Name is "DbSet" or "DatabaseFacade"))
         {
-            candidates.AddRange(Declared.Where(dependency => dependency.IsContext));
+            candidates.AddRange(ExtractedDependencies.Where(dependency => dependency.IsDbContext));
         }
 
         if (type.Name == "HttpClient" && !type.IsSource)
@@ -220,7 +220,7 @@ internal sealed class DependencyTable
         return candidates.Count > 0 || isContext ? new(candidates) { ServiceType = type, ServiceKey = key } : null;
     }
 
-    private List<Target> GetTargetsOfType(Connection connection, ClosedType type)
+    private List<DependencyTarget> GetTargetsOfType(ClientConnection connection, ClosedType type)
     {
         // The registration of a DbContext names its class, even if a generic helper registers it.
         var configured = _created.FindAll(created =>
@@ -228,17 +228,17 @@ internal sealed class DependencyTable
         );
         if (configured.Count > 0)
         {
-            return MakeExclusive([.. configured.SelectMany(GetConditionalTargets)], SeveralReason);
+            return MakeExclusive([.. configured.SelectMany(GetConditionalTargets)], AmbiguousConnectionReason);
         }
 
         var candidates = connection.Candidates;
-        if (candidates.Count == 0 && connection.IsContext)
+        if (candidates.Count == 0 && connection.IsDbContext)
         {
             // A framework registers the context, for example through options that apply to all contexts.
             candidates =
             [
-                .. Declared.Where(dependency =>
-                    dependency.IsContext
+                .. ExtractedDependencies.Where(dependency =>
+                    dependency.IsDbContext
                     && !_created.Exists(created =>
                         created.Candidates.Contains(dependency) && GetConfiguredTypes(created).Any(owner => owner.IsSource)
                     )
@@ -246,58 +246,63 @@ internal sealed class DependencyTable
             ];
         }
 
-        return Choose(candidates, connection.ServiceKey, SeveralReason);
+        return ChooseTargets(candidates, connection.ServiceKey, AmbiguousConnectionReason);
     }
 
     /// <summary>
     /// Prefers the candidates whose creation was evaluated, and among those the ones that startup code registers.
     /// </summary>
-    private List<Target> Choose(IReadOnlyList<RemoteDependency> candidates, Value? key, string reason)
+    private List<DependencyTarget> ChooseTargets(IReadOnlyList<RemoteDependency> candidates, Value? key, string reason)
     {
         var created = _created.FindAll(connection => connection.Candidates.Any(candidates.Contains));
-        created = Prefer(created, connection => Equals(GetServiceKey(connection), key));
-        created = Prefer(created, connection => ClientIntrinsics.IsRegistration(connection.Creation!));
+        created = KeepPreferredIfAny(created, connection => Equals(GetServiceKey(connection), key));
+        created = KeepPreferredIfAny(created, connection => ClientIntrinsics.IsRegistration(connection.CreationCall!));
         var targets =
             created.Count > 0
                 ? created.SelectMany(GetConditionalTargets)
-                : candidates.Select(candidate => new Target(candidate, Condition.True));
+                : candidates.Select(candidate => new DependencyTarget(candidate, Condition.True));
         return MakeExclusive([.. targets.Distinct()], reason);
 
-        static List<Connection> Prefer(List<Connection> all, Predicate<Connection> isPreferred) =>
+        static List<ClientConnection> KeepPreferredIfAny(List<ClientConnection> all, Predicate<ClientConnection> isPreferred) =>
             all.Exists(isPreferred) ? all.FindAll(isPreferred) : all;
     }
 
-    private IEnumerable<Target> GetConditionalTargets(Connection created) =>
-        GetTargets(created).Select(target => target with { Condition = target.Condition.And(created.Creation!.Condition) });
+    private IEnumerable<DependencyTarget> GetConditionalTargets(ClientConnection created) =>
+        GetTargets(created).Select(target => target with { Condition = target.Condition.And(created.CreationCall!.Condition) });
 
-    private List<Target> Refine(Connection connection)
+    private List<DependencyTarget> RefineByAddress(ClientConnection connection)
     {
-        var addresses = Addresses.Find(connection.Address);
+        var addresses = AddressValues.Find(connection.Address);
         if (addresses.Count == 0)
         {
-            return [.. connection.Candidates.Take(1).Select(candidate => new Target(candidate, Condition.True))];
+            return [.. connection.Candidates.Take(1).Select(candidate => new DependencyTarget(candidate, Condition.True))];
         }
 
-        var site = connection.Creation?.NameSyntax;
+        var site = connection.CreationCall?.NameSyntax;
         return
         [
-            .. addresses.Select(address => new Target(
-                Refine(connection.Candidates, address.Value, connection.Server!, site),
+            .. addresses.Select(address => new DependencyTarget(
+                RefineByAddress(connection.Candidates, address.Value, connection.Server!, site),
                 address.Condition
             )),
         ];
     }
 
     /// <summary>Returns the candidate that has the address, or else a copy of the first candidate with that address.</summary>
-    private RemoteDependency Refine(IReadOnlyList<RemoteDependency> candidates, Value address, Server server, SyntaxNode? site)
+    private RemoteDependency RefineByAddress(
+        IReadOnlyList<RemoteDependency> candidates,
+        Value address,
+        Server server,
+        SyntaxNode? site
+    )
     {
-        if (candidates.FirstOrDefault(candidate => Addresses.Matches(candidate, address)) is { } match)
+        if (candidates.FirstOrDefault(candidate => AddressValues.IsAddressOfDependency(candidate, address)) is { } match)
         {
             return match;
         }
 
         var template = candidates.Count > 0 ? candidates[0] : null;
-        string[] names = address is Setting setting ? [setting.Key] : [.. Addresses.GetHosts(address, server)];
+        string[] names = address is Setting setting ? [setting.Key] : [.. AddressValues.GetHosts(address, server)];
         if (template is not null && (names.Length == 0 || (address is not Setting && template.Addresses.Count > 0)))
         {
             return template;
@@ -306,16 +311,16 @@ internal sealed class DependencyTable
         var source = template ?? CreateUndeclared(server, site!);
         if (names.Length == 0)
         {
-            return Add(source with { Template = template, Addresses = names });
+            return Add(source with { RefinedFrom = template, Addresses = names });
         }
 
         return Add(
             source with
             {
                 Id = $"{source.Id}@{string.Join(",", names)}",
-                Template = template,
+                RefinedFrom = template,
                 Addresses = names,
-                Address = Addresses.ToFact(address, site?.GetLocation() ?? source.CreatedAt),
+                Address = AddressValues.ToFact(address, site?.GetLocation() ?? source.CreatedAt),
             }
         );
     }
@@ -325,53 +330,54 @@ internal sealed class DependencyTable
         var owner = site.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "Program";
         return new($"{_idPrefix}{owner}@{server.Name}", server, site.GetLocation())
         {
-            Address = AddressFact.Unknown("neither the call nor its client specifies an address", site.GetLocation()),
+            Address = AddressFact.CreateUnknown("neither the call nor its client specifies an address", site.GetLocation()),
         };
     }
 
-    private List<Target> GetHttpTargets(RemoteCall call)
+    private List<DependencyTarget> GetHttpTargets(RemoteCall call)
     {
         var connection = call.Connection;
         var called = FindCalledBy(call.Site);
         var hasBaseAddress =
-            Addresses.Find(connection.Address).Count > 0 || connection.Candidates.Any(candidate => candidate.Addresses.Count > 0);
+            AddressValues.Find(connection.Address).Count > 0
+            || connection.Candidates.Any(candidate => candidate.Addresses.Count > 0);
 
         // A setting at the start of a URL can be a relative path, unless the facts know its value or the client has no address.
-        var absolute = Addresses
+        var absolute = AddressValues
             .Find(call.Url)
             .Where(url =>
                 url.Value.AsString?.Contains("://")
-                ?? (!hasBaseAddress || called.Any(known => Addresses.Matches(known, url.Value)))
+                ?? (!hasBaseAddress || called.Any(known => AddressValues.IsAddressOfDependency(known, url.Value)))
             )
             .ToList();
         if (absolute.Count > 0)
         {
             IReadOnlyList<RemoteDependency> candidates = [.. called, .. connection.Candidates];
-            return absolute.ConvertAll(url => new Target(
-                Refine(candidates, url.Value, connection.Server!, call.Site),
+            return absolute.ConvertAll(url => new DependencyTarget(
+                RefineByAddress(candidates, url.Value, connection.Server!, call.Site),
                 url.Condition
             ));
         }
 
-        if (connection.ServiceType is null && Addresses.Find(connection.Address) is [_, ..] addresses)
+        if (connection.ServiceType is null && AddressValues.Find(connection.Address) is [_, ..] addresses)
         {
             IReadOnlyList<RemoteDependency> candidates = [.. connection.Candidates, .. called];
-            var own = addresses.Select(address => new Target(
-                Refine(candidates, address.Value, connection.Server!, connection.Creation?.NameSyntax ?? call.Site),
+            var own = addresses.Select(address => new DependencyTarget(
+                RefineByAddress(candidates, address.Value, connection.Server!, connection.CreationCall?.NameSyntax ?? call.Site),
                 address.Condition
             ));
-            return [.. own.SelectMany(target => WithHedgedHosts(target, called))];
+            return [.. own.SelectMany(target => ExpandHedgedHosts(target, called))];
         }
 
         var agreed = called.Intersect(connection.Candidates).ToList();
         if (agreed.Count > 0 || called.Count > 0 && !hasBaseAddress)
         {
             var targets = (agreed.Count > 0 ? agreed : called)
-                .Select(dependency => new Target(dependency, Condition.True))
+                .Select(dependency => new DependencyTarget(dependency, Condition.True))
                 .ToList();
             return targets.Select(target => target.Dependency.CreatedAt).Distinct().Count() == 1
                 ? targets
-                : MakeExclusive(targets, SeveralReason);
+                : MakeExclusive(targets, AmbiguousConnectionReason);
         }
 
         return connection.Candidates.Count > 0
@@ -380,7 +386,10 @@ internal sealed class DependencyTable
     }
 
     /// <summary>Returns one target per host if a hedging handler sends the call to several hosts.</summary>
-    private static IEnumerable<Target> WithHedgedHosts(Target target, IReadOnlyList<RemoteDependency> called)
+    private static IEnumerable<DependencyTarget> ExpandHedgedHosts(
+        DependencyTarget target,
+        IReadOnlyList<RemoteDependency> called
+    )
     {
         var siblings = called.Where(other => other.CreatedAt == target.Dependency.CreatedAt).ToList();
         return siblings.Count > 1 ? siblings.Select(other => target with { Dependency = other }) : [target];

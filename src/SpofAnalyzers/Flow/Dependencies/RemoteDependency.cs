@@ -19,22 +19,22 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
     public Library? Library { get; init; }
 
     /// <summary>The full names of the exceptions that its calls throw, if they differ from those of its library.</summary>
-    public IReadOnlyList<string> Exceptions { get; init; } = [];
+    public IReadOnlyList<string> ExceptionTypeNames { get; init; } = [];
 
     /// <summary>True for the database of an Entity Framework Core context.</summary>
-    public bool IsContext { get; init; }
+    public bool IsDbContext { get; init; }
 
     /// <summary>True if <see cref="TypeNames"/> are library types, so that source types of the same name do not match.</summary>
     public bool HasLibraryTypes { get; init; }
 
     /// <summary>True if creating the client succeeds without the server.</summary>
-    public bool ConnectsLater { get; init; }
+    public bool IsConnectedLazily { get; init; }
 
     /// <summary>True if an Aspire client integration registers the client.</summary>
-    public bool IsOfIntegration { get; init; }
+    public bool IsAspireIntegration { get; init; }
 
     /// <summary>The declared dependency that this one refines, or null.</summary>
-    public RemoteDependency? Template { get; init; }
+    public RemoteDependency? RefinedFrom { get; init; }
 
     /// <summary>The address that the interpreter found, or null for a declared dependency.</summary>
     public AddressFact? Address { get; init; }

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Builds the names of routes, such as <c>GET /orders/{id}</c>.</summary>
 internal static class RouteNames
 {
-    public const string HandlerQuery = "?handler=";
+    public const string HandlerQueryPrefix = "?handler=";
 
     /// <summary>Joins two templates with one slash between them and one before.</summary>
     public static string Join(string first, string second) =>
@@ -19,17 +19,18 @@ internal static class RouteNames
     /// <summary>Removes possible secrets: non-word segments, the query, and the defaults and arguments of parameters.</summary>
     public static string Redact(string name)
     {
-        var end = name.IndexOf(HandlerQuery, StringComparison.Ordinal);
+        var end = name.IndexOf(HandlerQueryPrefix, StringComparison.Ordinal);
         var segments = (end < 0 ? name : name.Substring(0, end)).Split('/');
         var followsKeyword = false;
         for (var index = 1; index < segments.Length; index++)
         {
             var segment = segments[index];
             segments[index] = RedactSegment(segment, followsKeyword);
-            followsKeyword |= PathText.PrecedesKey(segment);
+            followsKeyword |= UrlPathRedactor.IsSegmentPrecedingKey(segment);
         }
 
-        var handler = end < 0 ? "" : HandlerQuery + RedactSegment(name.Substring(end + HandlerQuery.Length), followsKeyword);
+        var handler =
+            end < 0 ? "" : HandlerQueryPrefix + RedactSegment(name.Substring(end + HandlerQueryPrefix.Length), followsKeyword);
         return string.Join("/", segments) + handler;
     }
 
@@ -40,13 +41,13 @@ internal static class RouteNames
         for (var open = segment.IndexOf('{'); open >= 0; open = segment.IndexOf('{', position))
         {
             var end = segment.IndexOfAny(['}', '(', '='], open);
-            shown.Append(PathText.RedactRouteSegment(segment.Substring(position, open - position), followsKeyword));
+            shown.Append(UrlPathRedactor.RedactRouteSegment(segment.Substring(position, open - position), followsKeyword));
             shown.Append(segment, open, end < 0 ? 1 : end - open).Append('}');
 
             // After an argument or a default, it is not known where the parameter ends.
             position = end >= 0 && segment[end] == '}' ? end + 1 : segment.Length;
         }
 
-        return shown.Append(PathText.RedactRouteSegment(segment.Substring(position), followsKeyword)).ToString();
+        return shown.Append(UrlPathRedactor.RedactRouteSegment(segment.Substring(position), followsKeyword)).ToString();
     }
 }

@@ -6,16 +6,16 @@ namespace SpofAnalyzers.Flow;
 /// </summary>
 internal sealed class ExceptionFlow(CallGraph graph)
 {
-    public const string FallbackReason = "it is called only after another call has failed";
+    public const string FallbackCallReason = "it is called only after another call has failed";
 
     public const string HandledReason = "its failure is handled, and the work continues without it";
 
     private const string UndecidedReason =
         "a handler catches its failure, and the code does not show whether the work then fails";
 
-    private readonly Dictionary<CallNode, Summary> _summaries = [];
-    private readonly Dictionary<(FlowPoint, CallNode, RemoteDependency?, Value), IReadOnlyList<Outcome>> _outcomes = [];
-    private readonly Dictionary<RemoteDependency, Thrown> _exceptions = [];
+    private readonly Dictionary<CallNode, NodeSummary> _summaries = [];
+    private readonly Dictionary<(FlowPoint, CallNode, RemoteDependency?, Value), IReadOnlyList<FailureOutcome>> _outcomes = [];
+    private readonly Dictionary<RemoteDependency, ThrownException> _exceptions = [];
     private int _depth;
 
     /// <summary>Counts the changes to all summaries.</summary>
@@ -26,7 +26,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     {
         if (!_summaries.ContainsKey(node))
         {
-            Solve(node);
+            ComputeReachableSummaries(node);
         }
 
         return _summaries[node].Outages;
@@ -35,13 +35,18 @@ internal sealed class ExceptionFlow(CallGraph graph)
     /// <summary>Returns how a body ends if one of its calls throws or returns a value.</summary>
     /// <param name="node">The body in its calling context.</param>
     /// <param name="point">The call.</param>
-    /// <param name="effect">A <see cref="Thrown"/> exception, or the result of the call.</param>
+    /// <param name="effect">A <see cref="ThrownException"/> exception, or the result of the call.</param>
     /// <param name="dependency">The dependency whose later calls fail too; null if only this call fails.</param>
-    public IReadOnlyList<Outcome> Continue(CallNode node, FlowPoint point, Value effect, RemoteDependency? dependency)
+    public IReadOnlyList<FailureOutcome> GetOutcomesAfterFailure(
+        CallNode node,
+        FlowPoint point,
+        Value effect,
+        RemoteDependency? dependency
+    )
     {
-        if (PassesThrough(node, point, effect))
+        if (IsPropagatedUnhandled(node, point, effect))
         {
-            return [new(Leave(node, (effect as Faulted)?.Exception ?? (Thrown)effect), Condition.True)];
+            return [new(GetExitEffect(node, (effect as FaultedResult)?.Exception ?? (ThrownException)effect), Condition.True)];
         }
 
         var key = (point, node, dependency, effect);
@@ -52,15 +57,15 @@ internal sealed class ExceptionFlow(CallGraph graph)
 
         var scenario = new FailureScenario(point, effect, edges => FindEffect(edges, dependency));
         _depth++;
-        var isComplete = _depth < InterpreterLimits.CallDepth && new BodyInterpreter(graph, node, scenario).TryEvaluate();
+        var isComplete = _depth < InterpreterLimits.MaxCallDepth && new BodyInterpreter(graph, node, scenario).TryEvaluate();
         _depth--;
         scenario.UnknownReason ??= isComplete ? null : "the program's call graph exceeds the analysis limit";
-        FailureCauses.Attribute(node.Context!.Body.Graph, scenario);
-        return _outcomes[key] = [.. Classify(node, scenario).Where(outcome => !outcome.Condition.IsFalse)];
+        ErrorExitAttribution.AttributeExits(node.Context!.Body.Graph, scenario);
+        return _outcomes[key] = [.. ClassifyExits(node, scenario).Where(outcome => !outcome.Condition.IsFalse)];
     }
 
     /// <summary>Returns true if no handler can see a failure, so that no failure pass is needed.</summary>
-    private static bool PassesThrough(CallNode node, FlowPoint point, Value effect)
+    private static bool IsPropagatedUnhandled(CallNode node, FlowPoint point, Value effect)
     {
         var isAwaited =
             point.Operation.Parent
@@ -71,31 +76,32 @@ internal sealed class ExceptionFlow(CallGraph graph)
                     Parent: IAwaitOperation,
                     Arguments: [{ Value.ConstantValue.Value: bool }]
                 };
-        return (effect is Thrown || (effect is Faulted && isAwaited)) && !node.Context!.Body.HasHandlers(point.Block);
+        return (effect is ThrownException || (effect is FaultedResult && isAwaited))
+            && !node.Context!.Body.HasHandlers(point.Block);
     }
 
-    private static Value Leave(CallNode node, Thrown exception)
+    private static Value GetExitEffect(CallNode node, ThrownException exception)
     {
         exception = exception.IsCausedByOutage ? exception : exception with { IsCausedByOutage = true };
-        return node.Context!.Body.DefersExceptions ? new Faulted(exception) : exception;
+        return node.Context!.Body.DefersExceptions ? new FaultedResult(exception) : exception;
     }
 
     private static bool IsCausedByOutage(Value exit) =>
         exit switch
         {
-            Thrown thrown => thrown.IsCausedByOutage,
+            ThrownException thrown => thrown.IsCausedByOutage,
             ErrorValue error => error.IsCausedByOutage,
             _ => true,
         };
 
-    private static Condition GetSettings(IEnumerable<Option> exits) =>
+    private static Condition GetCombinedSettings(IEnumerable<GuardedValue> exits) =>
         exits.Aggregate(Condition.False, (any, exit) => any.Or(exit.Condition.GetPossibleSettings()));
 
     /// <summary>
     /// Classifies the exits of a failure pass. The body fails if no path continues. Errors with other causes, such as invalid
     /// input, are ignored if some path continues.
     /// </summary>
-    public static IEnumerable<Outcome> Classify(CallNode node, FailureScenario scenario)
+    public static IEnumerable<FailureOutcome> ClassifyExits(CallNode node, FailureScenario scenario)
     {
         if (scenario.UnknownReason is { } reason)
         {
@@ -113,13 +119,13 @@ internal sealed class ExceptionFlow(CallGraph graph)
         var continues =
             scenario.Exits.Count == 0 && node.Context!.This is Instance { IsWorker: true }
                 ? Condition.True
-                : GetSettings(exits[false]);
-        var mayFail = GetSettings(caused);
+                : GetCombinedSettings(exits[false]);
+        var mayFail = GetCombinedSettings(caused);
         var failure = caused.Concat(exits[true]).Select(exit => exit.Value).FirstOrDefault() switch
         {
-            Thrown thrown => Leave(node, thrown),
+            ThrownException thrown => GetExitEffect(node, thrown),
             ErrorValue => new ErrorValue(IsCausedByOutage: true),
-            null => Leave(node, new(ValueList<ClosedType>.Empty, IsOutage: false)),
+            null => GetExitEffect(node, new(ValueList<ClosedType>.Empty, IsOutage: false)),
             var result => MarkAsFailureResult(result),
         };
         var undecidedReason = scenario.IsAbandoned ? null : UndecidedReason;
@@ -132,7 +138,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     }
 
     /// <summary>Returns the value that callers receive, if they can test it.</summary>
-    private static Value GetFallback(IEnumerable<Option> exits) =>
+    private static Value GetFallback(IEnumerable<GuardedValue> exits) =>
         exits.Select(exit => exit.Value).Distinct().ToList() switch
         {
             [Constant or EnumMember or Instance { IsEmptyFallback: true }] only => only[0],
@@ -154,14 +160,14 @@ internal sealed class ExceptionFlow(CallGraph graph)
     }
 
     /// <summary>Computes the outages of all nodes reachable from the root, callees first, iterating to a fixed point.</summary>
-    private void Solve(CallNode root)
+    private void ComputeReachableSummaries(CallNode root)
     {
         var order = SortCalleesFirst(root, out var hasCycles);
         int start;
         do
         {
             start = _version;
-            order.ForEach(Update);
+            order.ForEach(UpdateSummary);
         } while (hasCycles && _version > start);
     }
 
@@ -199,23 +205,23 @@ internal sealed class ExceptionFlow(CallGraph graph)
     }
 
     /// <summary>Propagates the outages that have changed in the callees of a node since its last update.</summary>
-    private void Update(CallNode node)
+    private void UpdateSummary(CallNode node)
     {
         graph.Program.CancellationToken.ThrowIfCancellationRequested();
         var summary = _summaries[node];
-        var since = summary.UpdatedAt;
-        summary.UpdatedAt = _version;
+        var since = summary.LastUpdateVersion;
+        summary.LastUpdateVersion = _version;
         foreach (var edge in node.Edges.FindAll(edge => GetLastChange(edge) > since))
         {
             foreach (var (outage, details) in GetOutagesAt(edge, since).ToList())
             {
                 var outcomes =
-                    edge.Point is null || outage.Limit < Need.Unknown || outage.Effect is Marker
+                    edge.Point is null || outage.MaxStrength < CallDependencyStrength.Unknown || outage.Effect is MarkerValue
                         ? [new(outage.Effect, Condition.True)]
-                        : Continue(node, edge.Point, outage.Effect, outage.Dependency);
+                        : GetOutcomesAfterFailure(node, edge.Point, outage.Effect, outage.Dependency);
                 foreach (var outcome in outcomes)
                 {
-                    Add(node, outage, details, outcome);
+                    AddOutage(node, outage, details, outcome);
                 }
             }
         }
@@ -223,9 +229,9 @@ internal sealed class ExceptionFlow(CallGraph graph)
 
     /// <summary>Returns the version of the callee's last change, or 0 for a remote call or an unsolved callee.</summary>
     private int GetLastChange(CallEdge edge) =>
-        edge.Callee is { } callee && _summaries.TryGetValue(callee, out var summary) ? summary.ChangedAt : 0;
+        edge.Callee is { } callee && _summaries.TryGetValue(callee, out var summary) ? summary.LastChangeVersion : 0;
 
-    private void Add(CallNode node, Outage outage, OutageDetails details, Outcome outcome)
+    private void AddOutage(CallNode node, Outage outage, OutageDetails details, FailureOutcome outcome)
     {
         var condition = details.Condition.And(outcome.Condition);
         if (node.Context?.StartupCondition is not null)
@@ -234,44 +240,44 @@ internal sealed class ExceptionFlow(CallGraph graph)
             condition = condition.Assume(graph.HostCondition).Eliminate(static variable => variable.Kind == VariableKind.Branch);
         }
 
-        if (outcome.UnknownReason is { } reason && outage.Limit > Need.Unknown)
+        if (outcome.UnknownReason is { } reason && outage.MaxStrength > CallDependencyStrength.Unknown)
         {
-            outage = outage with { Limit = Need.Unknown };
+            outage = outage with { MaxStrength = CallDependencyStrength.Unknown };
             details = details with { Reason = reason };
         }
 
-        outage = outage with { Effect = outage.Limit < Need.Unknown ? Outage.Handled : outcome.Effect };
-        if (outage.Effect == Outage.Handled && outage.Limit > Need.Soft)
+        outage = outage with { Effect = outage.MaxStrength < CallDependencyStrength.Unknown ? Outage.Handled : outcome.Effect };
+        if (outage.Effect == Outage.Handled && outage.MaxStrength > CallDependencyStrength.Soft)
         {
-            outage = outage with { Limit = Need.Soft };
+            outage = outage with { MaxStrength = CallDependencyStrength.Soft };
             details = details with { Reason = HandledReason };
         }
 
         // An unresolved call matters only while its failure can still fail the caller.
-        var isRelevant = outage.Dependency is not null || outage.Effect is not Marker;
+        var isRelevant = outage.Dependency is not null || outage.Effect is not MarkerValue;
         if (isRelevant && !condition.IsFalse)
         {
-            Merge(_summaries[node], outage, details, condition);
+            MergeOutage(_summaries[node], outage, details, condition);
         }
     }
 
     /// <summary>Adds a path to an outage of a node, unless a stronger one covers it.</summary>
-    private void Merge(Summary summary, Outage outage, OutageDetails details, Condition condition)
+    private void MergeOutage(NodeSummary summary, Outage outage, OutageDetails details, Condition condition)
     {
         var outages = summary.Outages;
         var isCovered =
-            outage.Limit == Need.Unknown
-            && outages.TryGetValue(outage with { Limit = Need.Hard }, out var hard)
+            outage.MaxStrength == CallDependencyStrength.Unknown
+            && outages.TryGetValue(outage with { MaxStrength = CallDependencyStrength.Hard }, out var hard)
             && hard.Condition.IsTrue;
         var local = outages.TryGetValue(outage, out var known) ? known.LocalCondition.Or(condition) : condition;
-        if (isCovered || local.Equals(known?.LocalCondition) || (!graph.TrySpend(1) && known is not null))
+        if (isCovered || local.Equals(known?.LocalCondition) || (!graph.TrySpendSteps(1) && known is not null))
         {
             return;
         }
 
         // A condition that has become too complex does not replace a known one.
         var merged = local.MergeChoices().Or(known?.Condition ?? Condition.False);
-        var version = merged.Equals(known?.Condition) ? known.Version : summary.ChangedAt = ++_version;
+        var version = merged.Equals(known?.Condition) ? known.Version : summary.LastChangeVersion = ++_version;
 
         // An unconditional path is the better evidence.
         var evidence = known is null || condition.IsTrue ? details : known;
@@ -287,13 +293,13 @@ internal sealed class ExceptionFlow(CallGraph graph)
         var fallback = edge
             .Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? true : null)
             .And(ordinary.Not());
-        foreach (var (incoming, details) in GetIncoming(edge, since))
+        foreach (var (incoming, details) in GetIncomingOutages(edge, since))
         {
-            var outage = incoming with { Effect = Deliver(incoming.Effect, edge) };
+            var outage = incoming with { Effect = GetEffectOnCaller(incoming.Effect, edge) };
             var path = details with { Path = new(edge.Location, details.Path) };
-            if (edge.Limit < outage.Limit)
+            if (edge.MaxStrength < outage.MaxStrength)
             {
-                outage = outage with { Limit = edge.Limit };
+                outage = outage with { MaxStrength = edge.MaxStrength };
                 path = path with { Reason = edge.Reason };
             }
 
@@ -302,34 +308,34 @@ internal sealed class ExceptionFlow(CallGraph graph)
                 yield return (outage, path with { Condition = ordinary.And(path.Condition) });
             }
 
-            if (!fallback.IsFalse && outage is { Limit: > Need.Start, Dependency: not null })
+            if (!fallback.IsFalse && outage is { MaxStrength: > CallDependencyStrength.Start, Dependency: not null })
             {
                 yield return (
                     outage with
                     {
-                        Limit = Need.Soft,
+                        MaxStrength = CallDependencyStrength.Soft,
                     },
                     path with
                     {
                         Condition = fallback.And(path.Condition),
-                        Reason = FallbackReason,
+                        Reason = FallbackCallReason,
                     }
                 );
             }
         }
     }
 
-    private IEnumerable<(Outage, OutageDetails)> GetIncoming(CallEdge edge, int since)
+    private IEnumerable<(Outage, OutageDetails)> GetIncomingOutages(CallEdge edge, int since)
     {
         if (edge.Callee is { } callee)
         {
             return GetOutages(callee).Where(pair => pair.Value.Version > since).Select(pair => (pair.Key, pair.Value));
         }
 
-        if (edge.Remote is not { } remote)
+        if (edge.RemoteCall is not { } remote)
         {
-            var failure = new Thrown(ValueList<ClosedType>.Empty, IsOutage: true);
-            return [(new(null, null, failure, Need.Unknown), new(Condition.True, null, edge.Reason))];
+            var failure = new ThrownException(ValueList<ClosedType>.Empty, IsOutage: true);
+            return [(new(null, null, failure, CallDependencyStrength.Unknown), new(Condition.True, null, edge.Reason))];
         }
 
         return graph
@@ -337,30 +343,30 @@ internal sealed class ExceptionFlow(CallGraph graph)
             .Select(target =>
             {
                 var effect = remote.FailureResult
-                    ?? _exceptions.GetOrAdd(target.Dependency, dependency => ExceptionTypes.Create(dependency, graph));
+                    ?? _exceptions.GetOrAdd(target.Dependency, dependency => OutageExceptions.Create(dependency, graph));
                 return (
-                    new Outage(target.Dependency, remote.Route, effect, Need.Hard),
+                    new Outage(target.Dependency, remote.Route, effect, CallDependencyStrength.Hard),
                     new OutageDetails(target.Condition, null, null)
                 );
             });
     }
 
     /// <summary>Returns what the caller observes if the target of an edge ends with an effect.</summary>
-    private Value Deliver(Value effect, CallEdge edge)
+    private Value GetEffectOnCaller(Value effect, CallEdge edge)
     {
         if (edge.Mode == CallMode.Background)
         {
-            return ResultIntrinsics.IsError(effect) ? Outage.Abandoned : AsMarker(effect);
+            return ResultIntrinsics.IsError(effect) ? Outage.Abandoned : ToMarker(effect);
         }
 
-        if (edge is { Mode: CallMode.Direct } and ({ Callee: not null } or { Remote.FailureResult: not null }))
+        if (edge is { Mode: CallMode.Direct } and ({ Callee: not null } or { RemoteCall.FailureResult: not null }))
         {
             return effect;
         }
 
-        if (((effect as Faulted)?.Exception ?? effect as Thrown) is not { } exception)
+        if (((effect as FaultedResult)?.Exception ?? effect as ThrownException) is not { } exception)
         {
-            return ResultIntrinsics.IsError(effect) ? effect : AsMarker(effect);
+            return ResultIntrinsics.IsError(effect) ? effect : ToMarker(effect);
         }
 
         var operation = edge.Point?.Operation;
@@ -371,18 +377,18 @@ internal sealed class ExceptionFlow(CallGraph graph)
             }
         )
         {
-            return ExceptionTypes.Aggregate(exception, graph);
+            return OutageExceptions.WrapInAggregateException(exception, graph);
         }
 
         // An unbound method that returns no task can have the suffix "Async", as the rules of a validator do.
         var defers =
             operation is not (null or IInvalidOperation { Parent: IExpressionStatementOperation })
-            && TaskIntrinsics.DefersFailure(graph.Types.Close(operation.Type, null), operation.Syntax);
+            && TaskIntrinsics.IsFailureDeferred(graph.Types.Close(operation.Type, null), operation.Syntax);
         return defers && operation is not IPropertyReferenceOperation { Type.Name: not (nameof(Task) or nameof(ValueTask)) }
-            ? new Faulted(exception)
+            ? new FaultedResult(exception)
             : exception;
 
-        static Value AsMarker(Value value) => value as Marker ?? Outage.Handled;
+        static Value ToMarker(Value value) => value as MarkerValue ?? Outage.Handled;
     }
 
     /// <summary>
@@ -400,31 +406,37 @@ internal sealed class ExceptionFlow(CallGraph graph)
             .Where(found => dependency.IsSameServerAs(found.Outage.Dependency))
             .ToList();
         var certain = outages
-            .Where(found => found is { Outage: { Limit: Need.Hard, Effect: not Marker }, Details.Condition.IsTrue: true })
+            .Where(found =>
+                found
+                    is {
+                        Outage: { MaxStrength: CallDependencyStrength.Hard, Effect: not MarkerValue },
+                        Details.Condition.IsTrue: true
+                    }
+            )
             .Select(found => found.Outage.Effect)
             .OrderByDescending(ResultIntrinsics.IsError)
             .FirstOrDefault();
-        var mayFail = outages.Exists(found => found.Outage is { Limit: Need.Unknown, IsFailure: true });
+        var mayFail = outages.Exists(found => found.Outage is { MaxStrength: CallDependencyStrength.Unknown, IsFailure: true });
         return certain ?? (mayFail ? new PossibleFailure() : null);
     }
 
     /// <summary>The outages of one node.</summary>
-    private sealed class Summary
+    private sealed class NodeSummary
     {
         public Dictionary<Outage, OutageDetails> Outages { get; } = [];
 
         /// <summary>The version at which the outages last changed.</summary>
-        public int ChangedAt { get; set; }
+        public int LastChangeVersion { get; set; }
 
         /// <summary>The version up to which changes in callees are included. Negative before the first update.</summary>
-        public int UpdatedAt { get; set; } = -1;
+        public int LastUpdateVersion { get; set; } = -1;
     }
 }
 
 /// <summary>Represents how a method body ends after one of its calls has failed.</summary>
 /// <param name="Effect">The effect on the caller. See <see cref="Outage.Effect"/>.</param>
 /// <param name="Condition">The settings under which the body ends this way.</param>
-internal sealed record Outcome(Value Effect, Condition Condition)
+internal sealed record FailureOutcome(Value Effect, Condition Condition)
 {
     /// <summary>The reason that the effect is uncertain, or null if it is certain.</summary>
     public string? UnknownReason { get; init; }

@@ -13,7 +13,7 @@ internal sealed record BodyExit(Value Value, Condition Condition, BasicBlock Blo
 
 /// <summary>Holds the input and output of a failure pass, in which one call and all later calls to its dependency fail.</summary>
 /// <param name="start">The call that fails first.</param>
-/// <param name="effect">The <see cref="Thrown"/> exception that the call throws, or the value that it returns.</param>
+/// <param name="effect">The <see cref="ThrownException"/> exception that the call throws, or the value that it returns.</param>
 /// <param name="findEffect">Returns the effect on a later call, given its edges; null if it succeeds.</param>
 internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<CallEdge>, Value?> findEffect)
 {
@@ -31,20 +31,20 @@ internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<C
     public string? UnknownReason { get; set; }
 
     /// <summary>The blocks that the pass has reached.</summary>
-    public HashSet<BasicBlock> Reached { get; } = [];
+    public HashSet<BasicBlock> ReachedBlocks { get; } = [];
 
     /// <summary>True if the first call has the same effect each time it runs.</summary>
     public bool IsPersistent { get; init; }
 
     /// <summary>True if a path leads back to the first call after it has failed.</summary>
     public bool IsRepeated =>
-        Reached.Any(block =>
+        ReachedBlocks.Any(block =>
             block != Start.Block
             && (block.FallThroughSuccessor?.Destination == Start.Block || block.ConditionalSuccessor?.Destination == Start.Block)
         );
 
     /// <summary>True if a continuation has received the failed task.</summary>
-    public bool IsContinued { get; set; }
+    public bool HasContinuation { get; set; }
 
     public Value? FindEffect(List<CallEdge> edges) => edges.Count == 0 ? null : findEffect(edges);
 }

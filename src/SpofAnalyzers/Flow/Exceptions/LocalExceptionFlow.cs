@@ -9,11 +9,11 @@ namespace SpofAnalyzers.Flow;
 /// </summary>
 internal sealed class LocalExceptionFlow
 {
-    private static readonly FailedCall Unhandled = new(CallOutcome.Propagates);
-    private static readonly FailedCall Undecided = new(CallOutcome.Unknown);
+    private static readonly FailedCallResult UnhandledResult = new(CallOutcome.Propagates);
+    private static readonly FailedCallResult UnknownResult = new(CallOutcome.Unknown);
 
     private readonly FactContext _context;
-    private readonly ConcurrentDictionary<(IOperation Call, string Exceptions), FailedCall> _results = new();
+    private readonly ConcurrentDictionary<(IOperation Call, string Exceptions), FailedCallResult> _results = new();
     private readonly ConcurrentDictionary<(IOperation Call, Value Result), CallOutcome> _returns = new();
 
     private LocalExceptionFlow(FactContext context) => _context = context;
@@ -26,7 +26,7 @@ internal sealed class LocalExceptionFlow
     /// </summary>
     public static IEnumerable<ITryOperation> GetTryStatements(IOperation operation) =>
         operation
-            .Ancestors()
+            .GetAncestors()
             .TakeWhile(a => !IsFunction(a))
             .OfType<IBlockOperation>()
             .Select(block =>
@@ -40,47 +40,52 @@ internal sealed class LocalExceptionFlow
     /// The full names of the possible exceptions. The one that the earliest handler catches is used.
     /// </param>
     /// <param name="cancellationToken">The cancellation token.</param>
-    public FailedCall Throw(IOperation call, IReadOnlyList<string> exceptions, CancellationToken cancellationToken)
+    public FailedCallResult AnalyzeException(
+        IOperation call,
+        IReadOnlyList<string> exceptions,
+        CancellationToken cancellationToken
+    )
     {
         if (
             !GetTryStatements(call).Any()
-            && call.User() is not IInvocationOperation { TargetMethod.Name: nameof(Task.ContinueWith), Arguments.Length: 1 }
+            && call.GetParentSkippingConversions()
+                is not IInvocationOperation { TargetMethod.Name: nameof(Task.ContinueWith), Arguments.Length: 1 }
         )
         {
-            return Unhandled;
+            return UnhandledResult;
         }
 
         return _results.GetOrAdd((call, string.Join(" ", exceptions)), _ =>
         {
-            var pass = new Pass(call, _context, cancellationToken);
+            var pass = new FailurePass(call, _context, cancellationToken);
             var results = exceptions
-                .Select(pass.Throw)
+                .Select(pass.RunWithException)
                 .OrderBy(result => result.Handlers is [var first, ..] ? first.Syntax.SpanStart : int.MaxValue);
-            return results.FirstOrDefault() ?? Undecided;
+            return results.FirstOrDefault() ?? UnknownResult;
         });
     }
 
     /// <summary>
-    /// Returns how the function continues if a call returns the <see cref="FailedCall.Result"/> of a failed callee.
+    /// Returns how the function continues if a call returns the <see cref="FailedCallResult.FallbackResult"/> of a failed callee.
     /// </summary>
-    public CallOutcome Return(IOperation call, Value result, CancellationToken cancellationToken) =>
-        _returns.GetOrAdd((call, result), _ => new Pass(call, _context, cancellationToken).Run(result).Outcome);
+    public CallOutcome AnalyzeFailureResult(IOperation call, Value result, CancellationToken cancellationToken) =>
+        _returns.GetOrAdd((call, result), _ => new FailurePass(call, _context, cancellationToken).Run(result).Outcome);
 
     private static bool IsFunction(IOperation operation) => operation is IAnonymousFunctionOperation or ILocalFunctionOperation;
 
     /// <summary>Runs the interpreter for one call. It is not shared, so results do not depend on the order of queries.</summary>
-    private sealed class Pass
+    private sealed class FailurePass
     {
         private readonly IOperation _call;
         private readonly CallGraph _graph;
         private readonly CallNode? _node;
         private readonly FlowPoint? _point;
 
-        public Pass(IOperation call, FactContext context, CancellationToken cancellationToken)
+        public FailurePass(IOperation call, FactContext context, CancellationToken cancellationToken)
         {
             _call = call;
             var mayBind = true;
-            var program = new SourceProgram([context.Compilation, .. context.Sources.Others], cancellationToken)
+            var program = new SourceProgram([context.Compilation, .. context.Sources.OtherCompilations], cancellationToken)
             {
                 MayBind = () => mayBind && (_graph?.Depth ?? 0) < FlowLimits.MaxHelperDepth,
             };
@@ -93,7 +98,7 @@ internal sealed class LocalExceptionFlow
             }
 
             // The normal pass only finds the state before the call, so it does not enter callees.
-            var owner = _graph.Types.Close(call.EnclosingSymbol()?.ContainingType, null);
+            var owner = _graph.Types.Close(call.GetEnclosingSymbol()?.ContainingType, null);
             _node = new(
                 0,
                 new(
@@ -104,53 +109,55 @@ internal sealed class LocalExceptionFlow
                 )
             );
             FlowPoint? found = null;
-            _graph.Observer = point => found = IsCall(point.Operation) ? point : found;
+            _graph.OnBeforeCall = point => found = IsAnalyzedCall(point.Operation) ? point : found;
             mayBind = false;
             new BodyInterpreter(_graph, _node).TryEvaluate();
             mayBind = true;
-            _graph.Observer = null;
+            _graph.OnBeforeCall = null;
             _point = found;
         }
 
-        public FailedCall Throw(string exception)
+        public FailedCallResult RunWithException(string exception)
         {
-            var thrown = new Thrown(new([_graph.Types.GetByName(exception)]), IsOutage: true);
-            return Run(_call.Type?.Name is nameof(Task) or nameof(ValueTask) ? new Faulted(thrown) : thrown);
+            var thrown = new ThrownException(new([_graph.Types.GetByName(exception)]), IsOutage: true);
+            return Run(_call.Type?.Name is nameof(Task) or nameof(ValueTask) ? new FaultedResult(thrown) : thrown);
         }
 
-        public FailedCall Run(Value effect)
+        public FailedCallResult Run(Value effect)
         {
             if (_node is null || _point is null)
             {
-                return Undecided;
+                return UnknownResult;
             }
 
             var scenario = new FailureScenario(_point, effect, _ => null) { IsPersistent = true };
             if (!new BodyInterpreter(_graph, _node, scenario).TryEvaluate() || scenario.UnknownReason is not null)
             {
-                return Undecided;
+                return UnknownResult;
             }
 
             var handlers = FindEnteredHandlers(scenario);
-            if (effect is Thrown or Faulted && handlers.Count == 0 && !scenario.IsContinued)
+            if (effect is ThrownException or FaultedResult && handlers.Count == 0 && !scenario.HasContinuation)
             {
-                return Unhandled;
+                return UnhandledResult;
             }
 
-            FailureCauses.Attribute(_node.Context!.Body.Graph, scenario);
-            var outcome = Classify(scenario);
+            ErrorExitAttribution.AttributeExits(_node.Context!.Body.Graph, scenario);
+            var outcome = ClassifyOutcome(scenario);
             return new(
-                outcome == CallOutcome.Rethrows && scenario.IsContinued && handlers.Count == 0 ? CallOutcome.Propagates : outcome
+                outcome == CallOutcome.Rethrows && scenario.HasContinuation && handlers.Count == 0
+                    ? CallOutcome.Propagates
+                    : outcome
             )
             {
                 Handlers = handlers,
                 IsRepeated = scenario.IsRepeated,
                 IsEndless = scenario is { IsRepeated: true, Exits.Count: 0 },
-                Result = GetSignal(scenario),
+                FallbackResult = GetFailureSignal(scenario),
             };
         }
 
-        private CallOutcome Classify(FailureScenario scenario)
+        private CallOutcome ClassifyOutcome(FailureScenario scenario)
         {
             // An endless loop that survives the failure has no exit.
             if (scenario.Exits.Count == 0)
@@ -162,13 +169,13 @@ internal sealed class LocalExceptionFlow
             var result = _node!.Context!.Body.Method?.ReturnType as INamedTypeSymbol;
             if (
                 result?.TypeArguments.FirstOrDefault()?.Name == "HealthCheckResult"
-                && !scenario.Exits.Exists(exit => exit.Value is Thrown { IsCausedByOutage: true })
+                && !scenario.Exits.Exists(exit => exit.Value is ThrownException { IsCausedByOutage: true })
             )
             {
                 return CallOutcome.Substitutes;
             }
 
-            var outcomes = ExceptionFlow.Classify(_node, scenario).Where(outcome => !outcome.Condition.IsFalse).ToList();
+            var outcomes = ExceptionFlow.ClassifyExits(_node, scenario).Where(outcome => !outcome.Condition.IsFalse).ToList();
             if (outcomes.TrueForAll(outcome => !ResultIntrinsics.IsError(outcome.Effect)))
             {
                 return CallOutcome.Substitutes;
@@ -181,7 +188,7 @@ internal sealed class LocalExceptionFlow
         /// Returns the fallback result if it can signal failure. An empty collection becomes an unknown value, because the
         /// contents of collections are not tracked across functions.
         /// </summary>
-        private static Value? GetSignal(FailureScenario scenario) =>
+        private static Value? GetFailureSignal(FailureScenario scenario) =>
             scenario.Exits.Select(exit => exit.Value).Where(value => !ResultIntrinsics.IsError(value)).Distinct().ToList() switch
             {
                 [Constant { Content: null or false or "" } only] => only,
@@ -197,7 +204,7 @@ internal sealed class LocalExceptionFlow
                 .. GetTryStatements(_call)
                     .SelectMany(statement => statement.Catches)
                     .Zip(BodyInterpreter.GetHandlers(_point!.Block), (clause, region) => (Clause: clause, Region: region))
-                    .Where(handler => scenario.Reached.Contains(blocks[GetCatchRegion(handler.Region).FirstBlockOrdinal]))
+                    .Where(handler => scenario.ReachedBlocks.Contains(blocks[GetCatchRegion(handler.Region).FirstBlockOrdinal]))
                     .Select(handler => handler.Clause),
             ];
         }
@@ -205,23 +212,23 @@ internal sealed class LocalExceptionFlow
         private static ControlFlowRegion GetCatchRegion(ControlFlowRegion handler) =>
             handler.Kind == ControlFlowRegionKind.FilterAndHandler ? handler.NestedRegions[1] : handler;
 
-        private bool IsCall(IOperation operation) =>
+        private bool IsAnalyzedCall(IOperation operation) =>
             operation.Syntax == _call.Syntax && operation.Kind == _call.Kind && operation.IsImplicit == _call.IsImplicit;
 
         /// <summary>Returns the innermost method, lambda or local function around the call.</summary>
         private MethodBody? FindBody(SourceProgram program)
         {
-            var member = _call.GetTypeMember();
+            var member = _call.GetEnclosingTypeMember();
             var body = member is null ? null : program.GetBody((member as IFieldSymbol)?.AssociatedSymbol ?? member);
-            foreach (var function in _call.Ancestors().Where(IsFunction).Reverse())
+            foreach (var function in _call.GetAncestors().Where(IsFunction).Reverse())
             {
-                body = body is null ? null : FindNested(body, function.Syntax);
+                body = body is null ? null : FindNestedFunction(body, function.Syntax);
             }
 
             return body;
         }
 
-        private static MethodBody? FindNested(MethodBody body, SyntaxNode function)
+        private static MethodBody? FindNestedFunction(MethodBody body, SyntaxNode function)
         {
             if (
                 body.Graph.LocalFunctions.FirstOrDefault(local => local.DeclaringSyntaxReferences[0].Span == function.Span) is

@@ -4,16 +4,16 @@ namespace SpofAnalyzers.Flow;
 /// <param name="Dependency">The dependency; null for a call that could not be resolved.</param>
 /// <param name="Route">The route of the dependency that is called; null if it is unknown.</param>
 /// <param name="Effect">
-/// A <see cref="Thrown"/> exception, <see cref="Handled"/>, <see cref="Abandoned"/>, or the value that the node returns instead.
+/// A <see cref="ThrownException"/> exception, <see cref="Handled"/>, <see cref="Abandoned"/>, or the value that the node returns instead.
 /// </param>
-/// <param name="Limit">The maximum dependency strength that the path to the call allows.</param>
-internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value Effect, Need Limit)
+/// <param name="MaxStrength">The maximum dependency strength that the path to the call allows.</param>
+internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value Effect, CallDependencyStrength MaxStrength)
 {
     /// <summary>The node completes, and its caller cannot tell that something has failed.</summary>
-    public static Value Handled { get; } = new Marker(nameof(Handled));
+    public static Value Handled { get; } = new MarkerValue(nameof(Handled));
 
     /// <summary>The node completes, but its background work is not done.</summary>
-    public static Value Abandoned { get; } = new Marker(nameof(Abandoned));
+    public static Value Abandoned { get; } = new MarkerValue(nameof(Abandoned));
 
     public bool IsFailure => ResultIntrinsics.IsError(Effect);
 }

@@ -7,19 +7,19 @@ internal sealed partial class BodyInterpreter
     private bool _isContinuation;
 
     /// <summary>The number of bodies that have passed a failed task on to this one.</summary>
-    private int _nesting;
+    private int _failedTaskDepth;
 
     /// <summary>Returns true for a method that makes a collection non-empty.</summary>
-    public static bool IsInsertion(string method) => method is "Add" or "AddLast" or "TryAdd" or "Enqueue" or "Push";
+    public static bool IsInsertionMethod(string method) => method is "Add" or "AddLast" or "TryAdd" or "Enqueue" or "Push";
 
-    private Value EvaluateStep(IIncrementOrDecrementOperation step)
+    private Value EvaluateIncrementOrDecrement(IIncrementOrDecrementOperation step)
     {
         Evaluate(step.Target);
         return _hasFailed && step.Kind == OperationKind.Increment ? FailureCounts.Positive : Value.Unknown;
     }
 
     /// <summary>Evaluates a call that inspects a failed task or a fallback value. Returns null for any other call.</summary>
-    private Value? EvaluateAfterFailure(Call call)
+    private Value? EvaluateAfterFailure(EvaluatedCall call)
     {
         if (!_hasFailed)
         {
@@ -28,25 +28,25 @@ internal sealed partial class BodyInterpreter
 
         switch (call)
         {
-            case { Receiver: Faulted, Kind: CallKind.Get, Name: nameof(Task.IsFaulted) or nameof(Task.IsCompleted) }
+            case { Receiver: FaultedResult, Kind: CallKind.Get, Name: nameof(Task.IsFaulted) or nameof(Task.IsCompleted) }
                 when _isContinuation:
                 return Value.True;
-            case { Receiver: Faulted, Kind: CallKind.Get, Name: nameof(Task.IsCanceled) or "IsCompletedSuccessfully" }
+            case { Receiver: FaultedResult, Kind: CallKind.Get, Name: nameof(Task.IsCanceled) or "IsCompletedSuccessfully" }
                 when _isContinuation:
                 return Value.False;
-            case { Receiver: Faulted task, Kind: CallKind.Get, Name: nameof(Task.Exception) } when _isContinuation:
+            case { Receiver: FaultedResult task, Kind: CallKind.Get, Name: nameof(Task.Exception) } when _isContinuation:
                 return task.Exception with { Types = ValueList<ClosedType>.Empty };
-            case { Receiver: Faulted task, Name: nameof(Task.ContinueWith), Arguments: [{ Value: Closure continuation }] }:
+            case { Receiver: FaultedResult task, Name: nameof(Task.ContinueWith), Arguments: [{ Value: Closure continuation }] }:
                 return RunContinuation(task, continuation);
             case { Receiver: Instance { Elements: not null } collection }
-                when IsInsertion(call.Name) && FindFaulted(call[0]) is null:
+                when IsInsertionMethod(call.Name) && FindFaulted(call[0]) is null:
                 Store(collection, FailureCounts.Positive);
                 return null;
             case { Receiver: Instance { Elements: not null } collection, Arguments.IsEmpty: true }
                 when _state[collection] == FailureCounts.Positive:
-                return ReadSize(collection, call.Name);
+                return EvaluateOnNonEmptyCollection(collection, call.Name);
             case { Receiver: Instance { IsEmptyFallback: true } collection } when _state[collection].IsUnknown:
-                return ReadEmpty(call);
+                return EvaluateOnEmptyCollection(call);
             case { Receiver: Constant { Content: string text }, Name: nameof(string.Length) }:
                 return new Constant(text.Length);
             case { Name: nameof(Array.Empty), DeclaringType.Name: nameof(Array) or nameof(Enumerable) }:
@@ -61,7 +61,7 @@ internal sealed partial class BodyInterpreter
         }
     }
 
-    private Value? ReadSize(Instance nonEmpty, string member)
+    private Value? EvaluateOnNonEmptyCollection(Instance nonEmpty, string member)
     {
         if (member == nameof(List<>.Clear))
         {
@@ -76,12 +76,12 @@ internal sealed partial class BodyInterpreter
         };
     }
 
-    private Value? ReadEmpty(Call call) =>
+    private Value? EvaluateOnEmptyCollection(EvaluatedCall call) =>
         call.Name switch
         {
             nameof(List<>.Count) or nameof(Array.Length) => new Constant(0),
             nameof(Enumerable.First) or nameof(Enumerable.Single) or nameof(Enumerable.Last) => ApplyEffect(
-                new Thrown(new([_graph.Types.GetByName("System.InvalidOperationException")]), IsOutage: false)
+                new ThrownException(new([_graph.Types.GetByName("System.InvalidOperationException")]), IsOutage: false)
             ),
             _ => null,
         };
@@ -89,18 +89,18 @@ internal sealed partial class BodyInterpreter
     /// <summary>
     /// Evaluates the lambda of <c>ContinueWith</c> on a failed task. Returns null if only some of its paths fail.
     /// </summary>
-    private Value? RunContinuation(Faulted task, Closure continuation)
+    private Value? RunContinuation(FaultedResult task, Closure continuation)
     {
-        _scenario!.IsContinued = true;
+        _scenario!.HasContinuation = true;
         var context = new CallingContext(continuation.Body, continuation.This, continuation.Types, new ValueList<Value>([task]));
         var result = RunWithFailedTask(task, context, isContinuation: true);
-        return result is Thrown ? task : result;
+        return result is ThrownException ? task : result;
     }
 
     /// <summary>
     /// Evaluates a call that can handle the failed task that it receives. Returns null if its effect is unknown.
     /// </summary>
-    private Value? HandOver(Faulted task, Call call, MethodBody? callee)
+    private Value? EvaluateFailedTaskHandler(FaultedResult task, EvaluatedCall call, MethodBody? callee)
     {
         if (callee is not { Method: { } method })
         {
@@ -120,15 +120,15 @@ internal sealed partial class BodyInterpreter
             CallDispatcher.BindArguments(call, method)
         );
         var result = RunWithFailedTask(task, context, isContinuation: false);
-        if (result is Thrown thrown)
+        if (result is ThrownException thrown)
         {
-            return ApplyEffect(callee.DefersExceptions ? new Faulted(thrown) : thrown);
+            return ApplyEffect(callee.DefersExceptions ? new FaultedResult(thrown) : thrown);
         }
 
         // The caller has passed on its task, which a worker does not wait for.
         if (result is not null && method.ReturnsVoid)
         {
-            Discard(task);
+            RecordDiscardedTask(task);
         }
 
         return result;
@@ -137,9 +137,9 @@ internal sealed partial class BodyInterpreter
     /// <summary>
     /// Runs a failure pass over a whole body. Returns its exception or its result, or null if both are possible.
     /// </summary>
-    private Value? RunWithFailedTask(Faulted task, CallingContext context, bool isContinuation)
+    private Value? RunWithFailedTask(FaultedResult task, CallingContext context, bool isContinuation)
     {
-        if (_nesting >= InterpreterLimits.Recursion)
+        if (_failedTaskDepth >= InterpreterLimits.MaxRecursionDepth)
         {
             return null;
         }
@@ -152,17 +152,17 @@ internal sealed partial class BodyInterpreter
         {
             _hasFailed = true,
             _isContinuation = isContinuation,
-            _nesting = _nesting + 1,
+            _failedTaskDepth = _failedTaskDepth + 1,
         };
         if (!interpreter.TryEvaluate() || scenario.UnknownReason is not null)
         {
             return null;
         }
 
-        return scenario.Exits.Select(exit => exit.Value is Thrown).Distinct().ToList() switch
+        return scenario.Exits.Select(exit => exit.Value is ThrownException).Distinct().ToList() switch
         {
             [true] => scenario.Exits[0].Value,
-            [false] => Union.Create(scenario.Exits.Select(exit => new Option(exit.Value, exit.Condition))),
+            [false] => Union.Create(scenario.Exits.Select(exit => new GuardedValue(exit.Value, exit.Condition))),
             _ => null,
         };
     }

@@ -14,19 +14,19 @@ internal sealed partial class BodyInterpreter
             Condition = condition,
             StartupCondition = startupCondition,
             IsConditional = _body.IsConditional(_block),
-            Iteration = _hasFailed ? CallScope.AfterFailure : _iteration,
+            Iteration = _hasFailed ? CallScope.AfterFailureIteration : _iteration,
             Point = new(_block, _blockState, operation),
         };
     }
 
-    private Value Dispatch(IOperation operation, Call call)
+    private Value Dispatch(IOperation operation, EvaluatedCall call)
     {
         if (_thrown is not null)
         {
             return Value.Unknown;
         }
 
-        if (_hasFailed && DereferencesNull(call))
+        if (_hasFailed && IsNullDereference(call))
         {
             _thrown = new(new([_graph.Types.GetByName("System.NullReferenceException")]), IsOutage: false);
             return Value.Unknown;
@@ -37,7 +37,7 @@ internal sealed partial class BodyInterpreter
             return Value.False;
         }
 
-        if ((EvaluateAfterFailure(call) ?? PassFaulted(call)) is { } passed)
+        if ((EvaluateAfterFailure(call) ?? EvaluateCallWithFailedTask(call)) is { } passed)
         {
             return passed;
         }
@@ -50,18 +50,18 @@ internal sealed partial class BodyInterpreter
 
         var edges = _scenario is null ? _node.Edges : [];
         var scope = CreateScope(operation, edges);
-        _graph.Observer?.Invoke(scope.Point!);
+        _graph.OnBeforeCall?.Invoke(scope.Point!);
         var result = _graph.Dispatcher.Dispatch(call, scope);
         if (LibraryCalls.IsSuccessCall(call))
         {
             _node.HasSuccessCall = true;
-            Store(SucceededKey, Value.True);
+            Store(SuccessCallKey, Value.True);
         }
 
         return ApplyAbort(_scenario is null ? result : ApplyFailure(edges, result));
     }
 
-    private static bool DereferencesNull(Call call) =>
+    private static bool IsNullDereference(EvaluatedCall call) =>
         call.Receiver == Value.Null
         && call.Method is { IsStatic: false, ContainingType: { IsValueType: false, Name.Length: > 0 } };
 
@@ -73,12 +73,18 @@ internal sealed partial class BodyInterpreter
             return null;
         }
 
-        return Dispatch(operation, CreateCall(operation, method, null) with { Arguments = Call.CreateArguments(operands) });
+        return Dispatch(
+            operation,
+            CreateCall(operation, method, null) with
+            {
+                Arguments = EvaluatedCall.CreateArguments(operands),
+            }
+        );
     }
 
-    private Call CreateCall(IOperation operation, IMethodSymbol method, IOperation? instance)
+    private EvaluatedCall CreateCall(IOperation operation, IMethodSymbol method, IOperation? instance)
     {
-        var declaringType = Close(method.ContainingType);
+        var declaringType = CloseType(method.ContainingType);
         var receiver = instance is null ? null : Evaluate(instance);
         return new(CallKind.Method, method.Name, operation.Syntax)
         {
@@ -87,15 +93,15 @@ internal sealed partial class BodyInterpreter
             Receiver = receiver,
             ReceiverType = instance is null ? declaringType : GetStaticType(instance),
             IsVirtual = instance?.Syntax is not BaseExpressionSyntax && method.MethodKind != MethodKind.Constructor,
-            TypeArguments = CloseAll(method.TypeArguments),
-            ResultType = Close(operation.Type),
+            TypeArguments = CloseTypes(method.TypeArguments),
+            ResultType = CloseType(operation.Type),
         };
     }
 
-    private ClosedType[] CloseAll(IEnumerable<ITypeSymbol> types) =>
-        [.. types.Select(type => Close(type) ?? Close(_graph.Program.UnknownTypeParameter)!)];
+    private ClosedType[] CloseTypes(IEnumerable<ITypeSymbol> types) =>
+        [.. types.Select(type => CloseType(type) ?? CloseType(_graph.Program.UnknownTypeParameter)!)];
 
-    private Argument CreateArgument(IOperation operation, int position, string? name) =>
+    private EvaluatedArgument CreateArgument(IOperation operation, int position, string? name) =>
         new(Evaluate(operation), position)
         {
             Name = name,
@@ -103,7 +109,7 @@ internal sealed partial class BodyInterpreter
             Operation = operation,
         };
 
-    private Argument[] EvaluateArguments(ImmutableArray<IArgumentOperation> arguments, int offset = 0)
+    private EvaluatedArgument[] EvaluateArguments(ImmutableArray<IArgumentOperation> arguments, int offset = 0)
     {
         if (arguments.IsEmpty)
         {
@@ -130,7 +136,7 @@ internal sealed partial class BodyInterpreter
         call = call with
         {
             Arguments = EvaluateArguments(invocation.Arguments, extended is null ? 0 : 1),
-            ReceiverType = Close(invocation.ConstrainedToType) ?? call.ReceiverType,
+            ReceiverType = CloseType(invocation.ConstrainedToType) ?? call.ReceiverType,
         };
         if (method.MethodKind == MethodKind.LocalFunction && _body.GetLocalFunction(method) is { } function)
         {
@@ -142,7 +148,7 @@ internal sealed partial class BodyInterpreter
         return result;
     }
 
-    private void AssignOutArguments(Call call, ImmutableArray<IArgumentOperation> arguments)
+    private void AssignOutArguments(EvaluatedCall call, ImmutableArray<IArgumentOperation> arguments)
     {
         foreach (var argument in arguments.Where(argument => argument.Parameter?.RefKind is RefKind.Out or RefKind.Ref))
         {
@@ -150,9 +156,9 @@ internal sealed partial class BodyInterpreter
         }
     }
 
-    private Call CreateConstruction(IOperation operation, IMethodSymbol? constructor, Argument[] arguments)
+    private EvaluatedCall CreateConstruction(IOperation operation, IMethodSymbol? constructor, EvaluatedArgument[] arguments)
     {
-        var type = Close(operation.Type);
+        var type = CloseType(operation.Type);
         return new(CallKind.Construction, type?.Name ?? "", operation.Syntax)
         {
             Method = constructor,
@@ -168,10 +174,10 @@ internal sealed partial class BodyInterpreter
 
     /// <param name="reference">A field, property or event.</param>
     /// <param name="input">The value that a property pattern tests.</param>
-    private Call CreateAccess(IMemberReferenceOperation reference, Value? input = null)
+    private EvaluatedCall CreateAccess(IMemberReferenceOperation reference, Value? input = null)
     {
         var member = (reference.Member as IFieldSymbol)?.CorrespondingTupleField ?? reference.Member;
-        var declaringType = Close(member.ContainingType);
+        var declaringType = CloseType(member.ContainingType);
         var receiver = reference.Instance is null ? null : input ?? Evaluate(reference.Instance);
         return new(CallKind.Get, member.Name, reference.Syntax)
         {
@@ -179,20 +185,20 @@ internal sealed partial class BodyInterpreter
             Method = (member as IPropertySymbol)?.GetMethod,
             DeclaringType = declaringType,
             Receiver = receiver,
-            ReceiverType = GetStaticType(reference.Instance) ?? Close(reference.ConstrainedToType) ?? declaringType,
+            ReceiverType = GetStaticType(reference.Instance) ?? CloseType(reference.ConstrainedToType) ?? declaringType,
             IsVirtual = reference.Instance?.Syntax is not BaseExpressionSyntax,
             Arguments = reference is IPropertyReferenceOperation property ? EvaluateArguments(property.Arguments) : [],
-            ResultType = Close(reference.Type),
+            ResultType = CloseType(reference.Type),
         };
     }
 
-    private Call CreateAccess(IArrayElementReferenceOperation element) =>
-        new(CallKind.Get, Call.Indexer, element.Syntax)
+    private EvaluatedCall CreateAccess(IArrayElementReferenceOperation element) =>
+        new(CallKind.Get, EvaluatedCall.IndexerName, element.Syntax)
         {
             Receiver = Evaluate(element.ArrayReference),
             ReceiverType = GetStaticType(element.ArrayReference),
-            Arguments = Call.CreateArguments(element.Indices.Select(Evaluate)),
-            ResultType = Close(element.Type),
+            Arguments = EvaluatedCall.CreateArguments(element.Indices.Select(Evaluate)),
+            ResultType = CloseType(element.Type),
         };
 
     private Value EvaluateSubscription(IEventAssignmentOperation subscription)
@@ -205,7 +211,10 @@ internal sealed partial class BodyInterpreter
     private Value Subscribe(IOperation operation, IOperation target, Value old, Value handler)
     {
         var name = target.Syntax.GetLastToken().ValueText;
-        Dispatch(operation, new(CallKind.Subscription, name, operation.Syntax) { Arguments = Call.CreateArguments([handler]) });
+        Dispatch(
+            operation,
+            new(CallKind.Subscription, name, operation.Syntax) { Arguments = EvaluatedCall.CreateArguments([handler]) }
+        );
         return Union.Create(old, handler);
     }
 
@@ -228,6 +237,6 @@ internal sealed partial class BodyInterpreter
         }
 
         var call = CreateCall(operation, method, instance);
-        return new MethodGroup(call with { Method = method.ReducedFrom ?? method, ResultType = Close(method.ReturnType) });
+        return new MethodGroup(call with { Method = method.ReducedFrom ?? method, ResultType = CloseType(method.ReturnType) });
     }
 }

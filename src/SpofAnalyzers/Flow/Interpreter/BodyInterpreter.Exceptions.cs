@@ -5,11 +5,11 @@ namespace SpofAnalyzers.Flow;
 // Exceptions, handlers and the failure pass.
 internal sealed partial class BodyInterpreter
 {
-    private static readonly object CaughtKey = new();
-    private static readonly object SucceededKey = new();
+    private static readonly object CaughtExceptionKey = new();
+    private static readonly object SuccessCallKey = new();
 
     /// <summary>The exception that is leaving the current operation. Only a failure pass sets it.</summary>
-    private Thrown? _thrown;
+    private ThrownException? _thrown;
     private bool _hasFailed;
 
     private static IEnumerable<ControlFlowRegion> GetEnclosingRegions(BasicBlock block)
@@ -28,17 +28,20 @@ internal sealed partial class BodyInterpreter
             )
             .SelectMany(region => region.EnclosingRegion!.NestedRegions.Skip(1));
 
-    private static Faulted? FindFaulted(Value? value) =>
+    private static FaultedResult? FindFaulted(Value? value) =>
         value switch
         {
-            Faulted faulted => faulted,
-            Union union => union.Options.Select(option => option.Value).OfType<Faulted>().FirstOrDefault(),
-            Instance { Elements: { } elements } => elements.Select(element => element.Value).OfType<Faulted>().FirstOrDefault(),
+            FaultedResult faulted => faulted,
+            Union union => union.Options.Select(option => option.Value).OfType<FaultedResult>().FirstOrDefault(),
+            Instance { Elements: { } elements } => elements
+                .Select(element => element.Value)
+                .OfType<FaultedResult>()
+                .FirstOrDefault(),
             _ => null,
         };
 
     /// <summary>In the normal pass, makes the handlers of the current block reachable.</summary>
-    private void EnterHandlers(Worklist worklist)
+    private void EnterHandlers(BlockWorklist worklist)
     {
         if (_scenario is not null || !_body.HasHandlers(_block))
         {
@@ -48,35 +51,39 @@ internal sealed partial class BodyInterpreter
         foreach (var handler in GetHandlers(_block))
         {
             // A handler for bad input or a missing key is an ordinary branch. A handler for outages is a fallback.
-            var isFallback = ExceptionTypes.MayCatchOutage(Close(handler.ExceptionType), _graph);
+            var isFallback = OutageExceptions.CanCatchOutage(CloseType(handler.ExceptionType), _graph);
             var state = _state.Set(AbortedKey, Value.Unknown);
-            worklist.Post(_block.Ordinal, handler.FirstBlockOrdinal, isFallback ? state.When(Condition.AfterFailure) : state);
+            worklist.Enqueue(
+                _block.Ordinal,
+                handler.FirstBlockOrdinal,
+                isFallback ? state.WithCondition(Condition.AfterFailure) : state
+            );
         }
     }
 
-    private void Throw(ControlFlowBranch branch, FlowState state, Value value, Worklist worklist)
+    private void FollowThrow(ControlFlowBranch branch, FlowState state, Value value, BlockWorklist worklist)
     {
         var isRethrow = branch.Semantics == ControlFlowBranchSemantics.Rethrow;
-        foreach (var option in (isRethrow ? state[CaughtKey] : value).GetOptions())
+        foreach (var option in (isRethrow ? state[CaughtExceptionKey] : value).GetOptions())
         {
             var type = (option.Value as Instance)?.Type ?? GetStaticType(branch.Source.BranchValue);
-            var thrown = option.Value as Thrown ?? new Thrown(new(type is null ? [] : [type]), IsOutage: false);
+            var thrown = option.Value as ThrownException ?? new ThrownException(new(type is null ? [] : [type]), IsOutage: false);
             _firstThrown ??= thrown;
             if (_scenario is not null)
             {
-                Propagate(AttributeToOutage(thrown, state, branch.Source), GetHandlers(branch.Source), state, worklist);
+                PropagateException(AttributeToOutage(thrown, state, branch.Source), GetHandlers(branch.Source), state, worklist);
             }
         }
     }
 
     private static bool IsHandlingOutage(FlowState state, BasicBlock block) =>
-        state[CaughtKey].GetOptions().Any(option => option.Value is Thrown { IsCausedByOutage: true })
+        state[CaughtExceptionKey].GetOptions().Any(option => option.Value is ThrownException { IsCausedByOutage: true })
         && GetEnclosingRegions(block).Any(region => region.Kind is ControlFlowRegionKind.Catch or ControlFlowRegionKind.Filter);
 
-    private static Thrown AttributeToOutage(Thrown thrown, FlowState state, BasicBlock block) =>
+    private static ThrownException AttributeToOutage(ThrownException thrown, FlowState state, BasicBlock block) =>
         IsHandlingOutage(state, block) ? thrown with { IsCausedByOutage = true } : thrown;
 
-    private bool TryPropagateException(Worklist worklist)
+    private bool TryPropagateException(BlockWorklist worklist)
     {
         if (_thrown is not { } thrown)
         {
@@ -84,20 +91,25 @@ internal sealed partial class BodyInterpreter
         }
 
         _thrown = null;
-        Propagate(thrown, GetHandlers(_block), _state, worklist);
+        PropagateException(thrown, GetHandlers(_block), _state, worklist);
         return true;
     }
 
     /// <summary>Continues in the first handler that catches an exception, or ends the body with it.</summary>
-    private void Propagate(Thrown thrown, IEnumerable<ControlFlowRegion> handlers, FlowState state, Worklist worklist)
+    private void PropagateException(
+        ThrownException thrown,
+        IEnumerable<ControlFlowRegion> handlers,
+        FlowState state,
+        BlockWorklist worklist
+    )
     {
         foreach (var handler in handlers)
         {
-            var catches = ExceptionTypes.IsInstanceOf(thrown, Close(handler.ExceptionType), _graph);
+            var catches = OutageExceptions.IsInstanceOf(thrown, CloseType(handler.ExceptionType), _graph);
             if (catches != false)
             {
-                _scenario!.IsAbandoned |= _context.This is Instance { IsWorker: true } && !ProvidesFallback(handler);
-                worklist.Post(-1, handler.FirstBlockOrdinal, state.Set(CaughtKey, thrown));
+                _scenario!.IsAbandoned |= _context.This is Instance { IsWorker: true } && !HasFallbackValue(handler);
+                worklist.Enqueue(-1, handler.FirstBlockOrdinal, state.Set(CaughtExceptionKey, thrown));
             }
 
             if (catches == true)
@@ -110,7 +122,7 @@ internal sealed partial class BodyInterpreter
     }
 
     /// <summary>Returns true if a handler supplies a value, as opposed to only logging the failure or waiting.</summary>
-    private bool ProvidesFallback(ControlFlowRegion handler) =>
+    private bool HasFallbackValue(ControlFlowRegion handler) =>
         Blocks
             .Skip(handler.FirstBlockOrdinal)
             .Take(handler.LastBlockOrdinal - handler.FirstBlockOrdinal + 1)
@@ -122,21 +134,21 @@ internal sealed partial class BodyInterpreter
             );
 
     /// <summary>Follows the end of a <c>finally</c> block, or a filter that has rejected the exception.</summary>
-    private void LeaveHandlerBlock(BasicBlock block, FlowState state, Worklist worklist)
+    private void LeaveHandlerBlock(BasicBlock block, FlowState state, BlockWorklist worklist)
     {
         var region = GetEnclosingRegions(block)
             .First(r => r.Kind is ControlFlowRegionKind.Filter or ControlFlowRegionKind.Finally);
         var statement = region.EnclosingRegion!;
         if (region.Kind == ControlFlowRegionKind.Finally)
         {
-            if (worklist.Complete is { } complete)
+            if (worklist.OnFinallyCompleted is { } complete)
             {
                 complete(state);
             }
             else
             {
                 // The failure pass has started inside the block.
-                ContinueAfter(statement, state, worklist);
+                ContinueAfterFinally(statement, state, worklist);
             }
         }
         else if (_scenario is not null)
@@ -144,14 +156,16 @@ internal sealed partial class BodyInterpreter
             var remaining = statement.EnclosingRegion!.NestedRegions.Where(other =>
                 other.FirstBlockOrdinal > statement.FirstBlockOrdinal
             );
-            foreach (var thrown in state[CaughtKey].GetOptions().Select(option => option.Value).OfType<Thrown>())
+            foreach (
+                var thrown in state[CaughtExceptionKey].GetOptions().Select(option => option.Value).OfType<ThrownException>()
+            )
             {
-                Propagate(thrown, remaining.Concat(GetHandlers(block)), state, worklist);
+                PropagateException(thrown, remaining.Concat(GetHandlers(block)), state, worklist);
             }
         }
     }
 
-    private void ContinueAfter(ControlFlowRegion tryAndFinally, FlowState state, Worklist worklist)
+    private void ContinueAfterFinally(ControlFlowRegion tryAndFinally, FlowState state, BlockWorklist worklist)
     {
         var leaving = Blocks
             .SelectMany(block => new[] { block.ConditionalSuccessor, block.FallThroughSuccessor })
@@ -160,11 +174,11 @@ internal sealed partial class BodyInterpreter
         {
             if (branch!.Destination!.Kind == BasicBlockKind.Exit)
             {
-                Return(Value.Unknown, state, branch.Source);
+                FollowReturn(Value.Unknown, state, branch.Source);
             }
             else
             {
-                worklist.Post(-1, branch.Destination.Ordinal, state);
+                worklist.Enqueue(-1, branch.Destination.Ordinal, state);
             }
         }
     }
@@ -172,7 +186,7 @@ internal sealed partial class BodyInterpreter
     private void RecordReturn(Value value, FlowState state, BasicBlock block)
     {
         var isCaused = IsHandlingOutage(state, block);
-        if (_node.HasSuccessCall && state[SucceededKey].IsUnknown && !FailsAfterSuccess())
+        if (_node.HasSuccessCall && state[SuccessCallKey].IsUnknown && !IsFailureAfterSuccessCall())
         {
             _scenario!.Exits.Add(new(new ErrorValue(isCaused), state.Condition, block));
             return;
@@ -186,7 +200,7 @@ internal sealed partial class BodyInterpreter
         }
     }
 
-    private bool FailsAfterSuccess() => !_scenario!.Start.State[SucceededKey].IsUnknown;
+    private bool IsFailureAfterSuccessCall() => !_scenario!.Start.State[SuccessCallKey].IsUnknown;
 
     /// <summary>Replaces the result of a call with the effect that the unavailable dependency has on it.</summary>
     private Value ApplyFailure(List<CallEdge> edges, Value result)
@@ -205,7 +219,7 @@ internal sealed partial class BodyInterpreter
     /// <summary>Throws the effect if it is an exception; otherwise, returns it as the result of the call.</summary>
     private Value ApplyEffect(Value effect)
     {
-        _thrown = effect as Thrown;
+        _thrown = effect as ThrownException;
         return _thrown is null ? effect : Value.Unknown;
     }
 
@@ -214,12 +228,12 @@ internal sealed partial class BodyInterpreter
     /// </summary>
     private Value ApplyAbort(Value result)
     {
-        if (result is not Aborted { Outcome: var outcome })
+        if (result is not AbortedResult { Outcome: var outcome })
         {
             return result is Union ? result.Map(ReplaceAbortWithUnknown) : result;
         }
 
-        if (_hasFailed && outcome is Thrown thrown)
+        if (_hasFailed && outcome is ThrownException thrown)
         {
             _thrown = AttributeToOutage(thrown, _state, _block);
         }
@@ -230,10 +244,10 @@ internal sealed partial class BodyInterpreter
 
         return Value.Unknown;
 
-        static Value ReplaceAbortWithUnknown(Value option) => option is Aborted ? Value.Unknown : option;
+        static Value ReplaceAbortWithUnknown(Value option) => option is AbortedResult ? Value.Unknown : option;
     }
 
-    private Value Await(Value task)
+    private Value EvaluateAwait(Value task)
     {
         if (_scenario is not null && task is not Instance && FindFaulted(task) is { } faulted)
         {
@@ -245,7 +259,7 @@ internal sealed partial class BodyInterpreter
     }
 
     /// <summary>Records that a failed task is never observed. In a worker, this marks the work as abandoned.</summary>
-    private void Discard(Value task)
+    private void RecordDiscardedTask(Value task)
     {
         if (_scenario is not null && FindFaulted(task) is not null)
         {
@@ -254,11 +268,12 @@ internal sealed partial class BodyInterpreter
     }
 
     /// <summary>Evaluates a call that receives a failed task or sequence. Returns null for any other call.</summary>
-    private Value? PassFaulted(Call call)
+    private Value? EvaluateCallWithFailedTask(EvaluatedCall call)
     {
         if (
             !_hasFailed
-            || call.Values.Prepend(call.Receiver).Select(FindFaulted).FirstOrDefault(f => f is not null) is not { } faulted
+            || call.ArgumentValues.Prepend(call.Receiver).Select(FindFaulted).FirstOrDefault(f => f is not null)
+                is not { } faulted
         )
         {
             return null;
@@ -266,11 +281,11 @@ internal sealed partial class BodyInterpreter
 
         var callee = call.Method is null ? null : _graph.Program.GetBody(call.Method);
         var mayHandle = callee is null
-            ? TaskIntrinsics.MayObserveFailure(call)
+            ? TaskIntrinsics.CanObserveFailure(call)
             : call.Method!.ReturnsVoid || callee.Graph.Blocks.Any(callee.HasHandlers);
         if (mayHandle)
         {
-            if (HandOver(faulted, call, callee) is { } result)
+            if (EvaluateFailedTaskHandler(faulted, call, callee) is { } result)
             {
                 return result;
             }
@@ -279,14 +294,14 @@ internal sealed partial class BodyInterpreter
             return Value.Unknown;
         }
 
-        if (call.Kind == CallKind.Construction || TaskIntrinsics.DefersFailure(call.ResultType, call.Syntax))
+        if (call.Kind == CallKind.Construction || TaskIntrinsics.IsFailureDeferred(call.ResultType, call.Syntax))
         {
             return faulted;
         }
 
         // Blocking on a task wraps its exception. An awaiter and a ValueTask do not.
         var wraps = call is { Name: "Result" or nameof(Task.Wait) or nameof(Task.WaitAll), DeclaringType.Name: nameof(Task) };
-        _thrown = wraps ? ExceptionTypes.Aggregate(faulted.Exception, _graph) : faulted.Exception;
+        _thrown = wraps ? OutageExceptions.WrapInAggregateException(faulted.Exception, _graph) : faulted.Exception;
         return Value.Unknown;
     }
 }

@@ -10,7 +10,10 @@ internal sealed partial class BodyInterpreter
     private static readonly object ResultKey = new();
 
     /// <summary>The analyzers compile against Roslyn 4.8, which does not declare this kind yet.</summary>
-    private static readonly OperationKind? CollectionExpression = Enum.TryParse("CollectionExpression", out OperationKind kind)
+    private static readonly OperationKind? CollectionExpressionKind = Enum.TryParse(
+        "CollectionExpression",
+        out OperationKind kind
+    )
         ? kind
         : null;
 
@@ -19,7 +22,7 @@ internal sealed partial class BodyInterpreter
     private static IOperation? RemoveConversions(IOperation? operation) =>
         operation is IConversionOperation { IsImplicit: true } conversion ? RemoveConversions(conversion.Operand) : operation;
 
-    private ClosedType? Close(ITypeSymbol? type) => _graph.Types.Close(type, _context.Types);
+    private ClosedType? CloseType(ITypeSymbol? type) => _graph.Types.Close(type, _context.Types);
 
     /// <summary>Returns the type of an expression before implicit conversions.</summary>
     private ClosedType? GetStaticType(IOperation? operation) =>
@@ -28,20 +31,20 @@ internal sealed partial class BodyInterpreter
             IFlowCaptureReferenceOperation capture
                 when _body.GetCaptureSource(capture.Id) is IConversionOperation { IsImplicit: true } source => GetStaticType(
                 source
-            ) ?? Close(capture.Type),
-            var operand => Close(operand?.Type),
+            ) ?? CloseType(capture.Type),
+            var operand => CloseType(operand?.Type),
         };
 
     private Value Evaluate(IOperation? operation)
     {
-        if (operation is null || _thrown is not null || !_graph.TrySpend(1))
+        if (operation is null || _thrown is not null || !_graph.TrySpendSteps(1))
         {
             return Value.Unknown;
         }
 
         if (operation.ConstantValue.HasValue)
         {
-            return Operators.CreateConstant(
+            return ValueOperators.CreateConstant(
                 operation.ConstantValue.Value,
                 RemoveConversions(operation)!.Type is { TypeKind: TypeKind.Enum } type ? type : operation.Type
             );
@@ -63,19 +66,19 @@ internal sealed partial class BodyInterpreter
             IMemberReferenceOperation reference => Dispatch(reference, CreateAccess(reference)),
             IArrayElementReferenceOperation element => Dispatch(element, CreateAccess(element)),
             IConversionOperation conversion => EvaluateConversion(conversion),
-            IAwaitOperation await => Await(Evaluate(await.Operation)),
+            IAwaitOperation await => EvaluateAwait(Evaluate(await.Operation)),
             IAssignmentOperation assignment => EvaluateAssignment(assignment),
-            IIncrementOrDecrementOperation step => Assign(step.Target, EvaluateStep(step)),
+            IIncrementOrDecrementOperation step => Assign(step.Target, EvaluateIncrementOrDecrement(step)),
             IEventAssignmentOperation subscription => EvaluateSubscription(subscription),
             IBinaryOperation binary => EvaluateBinary(binary),
             IUnaryOperation unary => EvaluateUnary(unary),
-            IIsNullOperation test => Operators.TestNull(Evaluate(test.Operand)).Simplify(),
+            IIsNullOperation test => ValueOperators.TestNull(Evaluate(test.Operand)).Simplify(),
             IIsTypeOperation test => TestType(Evaluate(test.ValueOperand), test.TypeOperand).Simplify(),
-            IIsPatternOperation test => Match(Evaluate(test.Value), test.Pattern).Simplify(),
+            IIsPatternOperation test => MatchPattern(Evaluate(test.Value), test.Pattern).Simplify(),
             IInterpolatedStringOperation text => TextIntrinsics.Concat([.. text.Parts.Select(EvaluateTextPart)]),
             IFlowAnonymousFunctionOperation lambda => CreateClosure(_body.GetLambda(lambda)),
             IDelegateCreationOperation creation => Evaluate(creation.Target),
-            ITypeOfOperation typeOf => Close(typeOf.TypeOperand) is { } named ? new TypeValue(named) : Value.Unknown,
+            ITypeOfOperation typeOf => CloseType(typeOf.TypeOperand) is { } named ? new TypeValue(named) : Value.Unknown,
             IArrayCreationOperation { Initializer: { } initializer } => CreateCollection(operation, initializer.ElementValues),
             ITupleOperation tuple => CreateObject(
                 tuple,
@@ -85,14 +88,14 @@ internal sealed partial class BodyInterpreter
                 anonymous,
                 anonymous.Initializers.OfType<IAssignmentOperation>().Select(GetAnonymousMember)
             ),
-            IReturnOperation yield => Yield(Evaluate(yield.ReturnedValue)),
-            ICaughtExceptionOperation => _state[CaughtKey],
+            IReturnOperation yield => RecordYield(Evaluate(yield.ReturnedValue)),
+            ICaughtExceptionOperation => _state[CaughtExceptionKey],
             IDefaultValueOperation => operation.Type is { IsValueType: true, Name: not nameof(Nullable) }
                 ? Value.Unknown
                 : Value.Null,
             ITranslatedQueryOperation query => Evaluate(query.Operation),
             IParenthesizedOperation parenthesized => Evaluate(parenthesized.Operand),
-            _ when operation.Kind == CollectionExpression => CreateCollection(operation, operation.ChildOperations),
+            _ when operation.Kind == CollectionExpressionKind => CreateCollection(operation, operation.ChildOperations),
             _ when IsUnbound(operation) => EvaluateUnbound(operation),
             _ => EvaluateChildren(operation),
         };
@@ -116,7 +119,7 @@ internal sealed partial class BodyInterpreter
         var value = Evaluate(statement.Operation);
         if (statement.Operation is not IAssignmentOperation)
         {
-            Discard(value);
+            RecordDiscardedTask(value);
         }
 
         return Value.Unknown;
@@ -124,7 +127,7 @@ internal sealed partial class BodyInterpreter
 
     private Value Store(object variable, Value value)
     {
-        if (_thrown is null && !(variable is ISymbol symbol && _body.Captured.IsShared(symbol)))
+        if (_thrown is null && !(variable is ISymbol symbol && _body.Captured.IsReassignedAfterCapture(symbol)))
         {
             _state = _state.Set(variable, value);
         }
@@ -132,7 +135,7 @@ internal sealed partial class BodyInterpreter
         return value;
     }
 
-    private Value Yield(Value value)
+    private Value RecordYield(Value value)
     {
         _yielded.Add(new(value, _state.Condition));
         return Value.Unknown;
@@ -150,7 +153,7 @@ internal sealed partial class BodyInterpreter
         {
             // The receiver of an extension block (C# 14).
             ITypeSymbol => _context.This,
-            IMethodSymbol { MethodKind: MethodKind.Constructor } => Heap.ReadPrimaryParameter(_context.This, parameter),
+            IMethodSymbol { MethodKind: MethodKind.Constructor } => AbstractHeap.ReadPrimaryParameter(_context.This, parameter),
             _ => Value.Unknown,
         };
     }
@@ -169,7 +172,7 @@ internal sealed partial class BodyInterpreter
                         FailureCounts.Positive,
                     { OperatorKind: BinaryOperatorKind.Add, Type.SpecialType: SpecialType.System_String } =>
                         TextIntrinsics.Concat([old, operand]),
-                    { OperatorKind: BinaryOperatorKind.Add } when Call.IsFunction(operand) => Subscribe(
+                    { OperatorKind: BinaryOperatorKind.Add } when EvaluatedCall.IsFunction(operand) => Subscribe(
                         compound,
                         compound.Target,
                         old,
@@ -207,20 +210,20 @@ internal sealed partial class BodyInterpreter
 
                 return value;
             case IMemberReferenceOperation reference:
-                return Write(target, CreateAccess(reference), value);
+                return WriteMember(target, CreateAccess(reference), value);
             case IArrayElementReferenceOperation element:
-                return Write(target, CreateAccess(element), value);
+                return WriteMember(target, CreateAccess(element), value);
             case not null when IsUnbound(target) && CreateUnboundAccess(target) is { } access:
-                return Write(target, access, value);
+                return WriteMember(target, access, value);
             default:
-                Discard(value);
+                RecordDiscardedTask(value);
                 return value;
         }
     }
 
-    private Value Write(IOperation target, Call access, Value value)
+    private Value WriteMember(IOperation target, EvaluatedCall access, Value value)
     {
-        Discard(value);
+        RecordDiscardedTask(value);
         var isInitializer = target.Syntax.Parent?.Parent is InitializerExpressionSyntax;
         if (
             _hasFailed
@@ -229,14 +232,14 @@ internal sealed partial class BodyInterpreter
             && ResultIntrinsics.IsErrorMember(access.Name, value)
         )
         {
-            ApplyAbort(new Aborted(new ErrorValue(IsCausedByOutage: false)));
+            ApplyAbort(new AbortedResult(new ErrorValue(IsCausedByOutage: false)));
         }
 
         var call = access with
         {
             Kind = CallKind.Set,
             Method = (access.Member as IPropertySymbol)?.SetMethod,
-            Arguments = [.. access.Arguments, new(value is Faulted ? Value.Unknown : value, access.Arguments.Length)],
+            Arguments = [.. access.Arguments, new(value is FaultedResult ? Value.Unknown : value, access.Arguments.Length)],
         };
         Dispatch(target, call);
         return value;
@@ -274,17 +277,19 @@ internal sealed partial class BodyInterpreter
 
         return binary.OperatorKind switch
         {
-            BinaryOperatorKind.Equals => Operators.TestEqual(left, right).Simplify(),
-            BinaryOperatorKind.NotEquals => Operators.TestEqual(left, right).Not().Simplify(),
+            BinaryOperatorKind.Equals => ValueOperators.TestEqual(left, right).Simplify(),
+            BinaryOperatorKind.NotEquals => ValueOperators.TestEqual(left, right).Not().Simplify(),
             BinaryOperatorKind.Add when binary.Type?.SpecialType == SpecialType.System_String => TextIntrinsics.Concat([
                 FormatPart(left, binary.LeftOperand),
                 FormatPart(right, binary.RightOperand),
             ]),
-            BinaryOperatorKind.And when binary.Type?.SpecialType == SpecialType.System_Boolean => Test.From(left)
-                .And(Test.From(right))
+            BinaryOperatorKind.And when binary.Type?.SpecialType == SpecialType.System_Boolean => SymbolicBoolean
+                .From(left)
+                .And(SymbolicBoolean.From(right))
                 .Simplify(),
-            BinaryOperatorKind.Or when binary.Type?.SpecialType == SpecialType.System_Boolean => Test.From(left)
-                .Or(Test.From(right))
+            BinaryOperatorKind.Or when binary.Type?.SpecialType == SpecialType.System_Boolean => SymbolicBoolean
+                .From(left)
+                .Or(SymbolicBoolean.From(right))
                 .Simplify(),
             _ => CallOperator(binary, binary.OperatorMethod, [left, right]) ?? Value.Unknown,
         };
@@ -294,7 +299,7 @@ internal sealed partial class BodyInterpreter
     {
         var operand = Evaluate(unary.Operand);
         return CallOperator(unary, unary.OperatorMethod, [operand])
-            ?? (unary.OperatorKind == UnaryOperatorKind.Not ? Test.From(operand).Not().Simplify() : Value.Unknown);
+            ?? (unary.OperatorKind == UnaryOperatorKind.Not ? SymbolicBoolean.From(operand).Not().Simplify() : Value.Unknown);
     }
 
     private Value EvaluateTextPart(IInterpolatedStringContentOperation part) =>
@@ -313,12 +318,12 @@ internal sealed partial class BodyInterpreter
             value = Dispatch(operand, new(CallKind.Method, nameof(ToString), operand.Syntax) { Receiver = value });
         }
 
-        return TextIntrinsics.ToPart(value, operand.Syntax);
+        return TextIntrinsics.ToStringPart(value, operand.Syntax);
     }
 
     private Instance Allocate(IOperation operation) =>
         CreateScope(operation, edges: null)
-            .Allocate(new(CallKind.Construction, "", operation.Syntax), Close(operation.Type), isExact: true);
+            .Allocate(new(CallKind.Construction, "", operation.Syntax), CloseType(operation.Type), isExact: true);
 
     private Instance CreateObject(IOperation operation, IEnumerable<(string Name, IOperation Value)> members)
     {
@@ -338,7 +343,7 @@ internal sealed partial class BodyInterpreter
         {
             if (item.Syntax is SpreadElementSyntax && item.ChildOperations.FirstOrDefault() is { } source)
             {
-                var copy = new Call(CallKind.Method, "ToList", item.Syntax)
+                var copy = new EvaluatedCall(CallKind.Method, "ToList", item.Syntax)
                 {
                     Receiver = Evaluate(source),
                     ReceiverType = GetStaticType(source),
@@ -356,38 +361,42 @@ internal sealed partial class BodyInterpreter
         return collection;
     }
 
-    private Test TestType(Value value, ITypeSymbol? type) => Operators.TestType(value, Close(type), _graph);
+    private SymbolicBoolean TestType(Value value, ITypeSymbol? type) => ValueOperators.TestType(value, CloseType(type), _graph);
 
-    private Test Match(Value value, IPatternOperation pattern)
+    private SymbolicBoolean MatchPattern(Value value, IPatternOperation pattern)
     {
         switch (pattern)
         {
             case IDiscardPatternOperation:
-                return Test.From(Value.True);
+                return SymbolicBoolean.From(Value.True);
             case IConstantPatternOperation constant:
-                return Operators.TestEqual(value, Evaluate(constant.Value));
+                return ValueOperators.TestEqual(value, Evaluate(constant.Value));
             case IRelationalPatternOperation relation when _hasFailed:
-                return Test.From(
+                return SymbolicBoolean.From(
                     Value.FromBoolean(FailureCounts.Compare(value, relation.OperatorKind, Evaluate(relation.Value)))
                 );
             case INegatedPatternOperation negated:
-                return Match(value, negated.Pattern).Not();
+                return MatchPattern(value, negated.Pattern).Not();
             case IBinaryPatternOperation binary:
-                var left = Match(value, binary.LeftPattern);
-                var right = Match(value, binary.RightPattern);
+                var left = MatchPattern(value, binary.LeftPattern);
+                var right = MatchPattern(value, binary.RightPattern);
                 return binary.OperatorKind == BinaryOperatorKind.Or ? left.Or(right) : left.And(right);
             case ITypePatternOperation type:
                 return TestType(value, type.MatchedType);
             case IDeclarationPatternOperation declaration:
-                return Declare(declaration.DeclaredSymbol, value, declaration.MatchesNull ? null : declaration.MatchedType);
+                return MatchDeclaration(
+                    declaration.DeclaredSymbol,
+                    value,
+                    declaration.MatchesNull ? null : declaration.MatchedType
+                );
             case IRecursivePatternOperation recursive:
                 return MatchRecursive(value, recursive);
             default:
-                return Test.Undecided;
+                return SymbolicBoolean.Undecided;
         }
     }
 
-    private Test Declare(ISymbol? variable, Value value, ITypeSymbol? type)
+    private SymbolicBoolean MatchDeclaration(ISymbol? variable, Value value, ITypeSymbol? type)
     {
         if (variable is not null)
         {
@@ -397,12 +406,12 @@ internal sealed partial class BodyInterpreter
             );
         }
 
-        return type is null ? Test.From(Value.True) : TestType(value, type);
+        return type is null ? SymbolicBoolean.From(Value.True) : TestType(value, type);
     }
 
-    private Test MatchRecursive(Value value, IRecursivePatternOperation pattern)
+    private SymbolicBoolean MatchRecursive(Value value, IRecursivePatternOperation pattern)
     {
-        var test = Declare(pattern.DeclaredSymbol, value, pattern.MatchedType);
+        var test = MatchDeclaration(pattern.DeclaredSymbol, value, pattern.MatchedType);
         if (test.WhenTrue.IsFalse)
         {
             return test;
@@ -413,13 +422,13 @@ internal sealed partial class BodyInterpreter
             var member = property.Member is IMemberReferenceOperation reference
                 ? Dispatch(reference, CreateAccess(reference, value))
                 : Value.Unknown;
-            test = test.And(Match(member, property.Pattern));
+            test = test.And(MatchPattern(member, property.Pattern));
         }
 
         for (var index = 0; index < pattern.DeconstructionSubpatterns.Length; index++)
         {
             var item = (value as Instance)?.FindMember($"Item{index + 1}") ?? Value.Unknown;
-            test = test.And(Match(item, pattern.DeconstructionSubpatterns[index]));
+            test = test.And(MatchPattern(item, pattern.DeconstructionSubpatterns[index]));
         }
 
         return test;

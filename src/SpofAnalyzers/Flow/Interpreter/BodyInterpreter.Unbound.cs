@@ -61,37 +61,37 @@ internal sealed partial class BodyInterpreter
             return CreateCollection(operation, operation.ChildOperations);
         }
 
-        if (IsPassedOrAssigned(syntax) && GetMemberName(syntax) is not null && GetCandidates(syntax) is [var method, ..])
+        if (IsPassedOrAssigned(syntax) && GetMemberName(syntax) is not null && GetCandidateMethods(syntax) is [var method, ..])
         {
             return CreateDelegate(operation, method, method.IsStatic ? null : operation.ChildOperations.FirstOrDefault());
         }
 
-        return CreateUnboundAccess(operation) is { } access ? Dispatch(operation, access) : EvaluateWrapper(operation);
+        return CreateUnboundAccess(operation) is { } access ? Dispatch(operation, access) : EvaluateInvalidWrapper(operation);
     }
 
     /// <summary>Evaluates an invalid conversion, enumeration or query to the value of its first operand.</summary>
-    private Value EvaluateWrapper(IOperation operation)
+    private Value EvaluateInvalidWrapper(IOperation operation)
     {
         var values = operation.ChildOperations.Select(Evaluate).ToList();
         var isOperator = operation.Syntax is BinaryExpressionSyntax or PrefixUnaryExpressionSyntax or IsPatternExpressionSyntax;
         var first = values.FirstOrDefault();
-        return !isOperator && first is Instance or Function or Faulted or ErrorValue ? first! : Value.Unknown;
+        return !isOperator && first is Instance or Function or FaultedResult or ErrorValue ? first! : Value.Unknown;
     }
 
-    private List<IMethodSymbol> GetCandidates(SyntaxNode syntax)
+    private List<IMethodSymbol> GetCandidateMethods(SyntaxNode syntax)
     {
         var info = _body.Model.GetSymbolInfo(syntax, _graph.Program.CancellationToken);
         return [.. info.CandidateSymbols.Prepend(info.Symbol).OfType<IMethodSymbol>()];
     }
 
-    private ClosedType? GetWrittenType(ExpressionSyntax? syntax)
+    private ClosedType? GetTypeFromSyntax(ExpressionSyntax? syntax)
     {
         if (syntax is null)
         {
             return null;
         }
 
-        var type = Close(_body.Model.GetTypeInfo(syntax, _graph.Program.CancellationToken).Type);
+        var type = CloseType(_body.Model.GetTypeInfo(syntax, _graph.Program.CancellationToken).Type);
         if (type is null && syntax is IdentifierNameSyntax name && _body.Model.GetSymbolInfo(name).Symbol is null)
         {
             // A static member of a missing type, or a property of a missing base class.
@@ -101,13 +101,13 @@ internal sealed partial class BodyInterpreter
         return type;
     }
 
-    private Call? CreateUnboundAccess(IOperation operation)
+    private EvaluatedCall? CreateUnboundAccess(IOperation operation)
     {
         var children = operation.ChildOperations.ToList();
         if (operation.Syntax is ElementAccessExpressionSyntax element && children.Count > 0)
         {
             var target = children.Find(child => !element.ArgumentList.Span.Contains(child.Syntax.Span));
-            return new(CallKind.Get, Call.Indexer, element)
+            return new(CallKind.Get, EvaluatedCall.IndexerName, element)
             {
                 Receiver = Evaluate(target),
                 ReceiverType = GetStaticType(target),
@@ -125,13 +125,13 @@ internal sealed partial class BodyInterpreter
         {
             Receiver = receiver is null && operation.Syntax is SimpleNameSyntax ? _context.This : Evaluate(receiver),
             ReceiverType = GetStaticType(receiver)
-                ?? GetWrittenType((operation.Syntax as MemberAccessExpressionSyntax)?.Expression),
+                ?? GetTypeFromSyntax((operation.Syntax as MemberAccessExpressionSyntax)?.Expression),
         };
     }
 
-    private Argument[] EvaluateUnboundArguments(IOperation operation, BaseArgumentListSyntax? list)
+    private EvaluatedArgument[] EvaluateUnboundArguments(IOperation operation, BaseArgumentListSyntax? list)
     {
-        var arguments = new List<Argument>();
+        var arguments = new List<EvaluatedArgument>();
         foreach (var child in operation.ChildOperations.Where(child => list?.Span.Contains(child.Syntax.Span) == true))
         {
             var position = list!.Arguments.IndexOf(argument => argument.Span.Contains(child.Syntax.Span));
@@ -160,14 +160,14 @@ internal sealed partial class BodyInterpreter
         var receiverSyntax = (invocation.Expression as MemberAccessExpressionSyntax)?.Expression;
         var methodName = isDelegate ? nameof(Action.Invoke) : name!.Identifier.ValueText;
         var receiverType = isOnThis
-            ? Close(_body.Method?.ContainingType)
-            : GetWrittenType(receiverSyntax) ?? GetReceiverType(target) ?? (receiver as Instance)?.Type;
-        var call = new Call(CallKind.Method, methodName, invocation)
+            ? CloseType(_body.Method?.ContainingType)
+            : GetTypeFromSyntax(receiverSyntax) ?? GetReceiverType(target) ?? (receiver as Instance)?.Type;
+        var call = new EvaluatedCall(CallKind.Method, methodName, invocation)
         {
             Receiver = isOnThis ? _context.This : receiver,
             ReceiverType = receiverType,
             IsVirtual = receiverSyntax is not BaseExpressionSyntax,
-            TypeArguments = CloseAll(GetWrittenTypeArguments(name)),
+            TypeArguments = CloseTypes(GetTypeArgumentsFromSyntax(name)),
             Arguments = EvaluateUnboundArguments(operation, invocation.ArgumentList),
             IsDynamic = operation.Kind == OperationKind.DynamicInvocation,
         };
@@ -177,15 +177,15 @@ internal sealed partial class BodyInterpreter
     private ClosedType? GetReceiverType(IOperation? target) =>
         target is not null && IsUnbound(target) ? GetStaticType(target.ChildOperations.FirstOrDefault()) : GetStaticType(target);
 
-    private IEnumerable<ITypeSymbol> GetWrittenTypeArguments(SimpleNameSyntax? name) =>
+    private IEnumerable<ITypeSymbol> GetTypeArgumentsFromSyntax(SimpleNameSyntax? name) =>
         ((name as GenericNameSyntax)?.TypeArgumentList.Arguments ?? default).Select(argument =>
             _body.Model.GetTypeInfo(argument).Type ?? _graph.Program.UnknownTypeParameter
         );
 
     /// <summary>Selects a source method after overload resolution has failed, typically because a type is missing.</summary>
-    private Call BindCandidate(Call call, InvocationExpressionSyntax invocation)
+    private EvaluatedCall BindCandidate(EvaluatedCall call, InvocationExpressionSyntax invocation)
     {
-        var candidates = call.IsDynamic ? [] : GetCandidates(invocation);
+        var candidates = call.IsDynamic ? [] : GetCandidateMethods(invocation);
         var source = candidates
             .Where(method => method.Locations.Any(location => location.IsInSource))
             .Select(m => m.ReducedFrom ?? m);
@@ -196,9 +196,9 @@ internal sealed partial class BodyInterpreter
                 .Where(method => Overloads.MayExtend(method, call, _graph.Types));
         }
 
-        if (Overloads.Select(source, call, _graph.Types).FirstOrDefault() is not { } selected)
+        if (Overloads.FindApplicable(source, call, _graph.Types).FirstOrDefault() is not { } selected)
         {
-            var resultType = candidates.Select(method => Close(method.ReturnType)).Distinct().ToList();
+            var resultType = candidates.Select(method => CloseType(method.ReturnType)).Distinct().ToList();
             return call with { ResultType = resultType is [{ IsParameter: false } only] ? only : null };
         }
 
@@ -211,7 +211,7 @@ internal sealed partial class BodyInterpreter
         return call with
         {
             Method = selected,
-            DeclaringType = Close(selected.ContainingType),
+            DeclaringType = CloseType(selected.ContainingType),
             Receiver = receiver,
             TypeArguments = call.TypeArguments.IsEmpty
                 ? Overloads.InferTypeArguments(selected, call, _graph.Types)

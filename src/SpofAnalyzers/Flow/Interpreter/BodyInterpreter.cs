@@ -10,7 +10,7 @@ internal sealed partial class BodyInterpreter
 {
     private const string UndecidedReason = "it depends on a condition that could not be evaluated";
 
-    /// <summary>The key of the pseudo-variable that holds the outcome of an <see cref="Aborted"/> call.</summary>
+    /// <summary>The key of the pseudo-variable that holds the outcome of an <see cref="AbortedResult"/> call.</summary>
     private static readonly object AbortedKey = new();
 
     private readonly CallGraph _graph;
@@ -18,7 +18,7 @@ internal sealed partial class BodyInterpreter
     private readonly CallingContext _context;
     private readonly MethodBody _body;
     private readonly FailureScenario? _scenario;
-    private readonly List<Option> _results = [];
+    private readonly List<GuardedValue> _results = [];
     private BasicBlock _block;
     private FlowState _blockState = FlowState.Empty;
     private FlowState _state = FlowState.Empty;
@@ -39,21 +39,21 @@ internal sealed partial class BodyInterpreter
     private ImmutableArray<BasicBlock> Blocks => _body.Graph.Blocks;
 
     /// <summary>True if undecided branches become variables of the path condition.</summary>
-    private bool TracksBranches => _scenario is null && (_context.StartupCondition is not null || _context.IsFilter);
+    private bool ShouldTrackBranches => _scenario is null && (_context.StartupCondition is not null || _context.IsFilter);
 
     /// <summary>Runs the pass. Returns false if a limit ended it early.</summary>
     public bool TryEvaluate()
     {
-        var worklist = new Worklist(0, Blocks.Length - 1, leave: null);
+        var worklist = new BlockWorklist(0, Blocks.Length - 1, leave: null);
         var start = _scenario?.Start.Block.Ordinal ?? 0;
-        worklist.Post(
+        worklist.Enqueue(
             -1,
             start,
             _scenario is null ? CreateEntryState(_context) : _scenario.Start.State with { Condition = Condition.True }
         );
         try
         {
-            Run(worklist);
+            RunWorklist(worklist);
         }
         catch (InsufficientExecutionStackException)
         {
@@ -65,7 +65,7 @@ internal sealed partial class BodyInterpreter
             _node.Result = GetResult();
         }
 
-        return !_graph.IsCutOff;
+        return !_graph.IsStepLimitExceeded;
     }
 
     private static bool IsLoopCondition(IOperation condition) =>
@@ -89,7 +89,7 @@ internal sealed partial class BodyInterpreter
             )
         )
         {
-            state = context.Body.Captured.IsShared(parameter)
+            state = context.Body.Captured.IsReassignedAfterCapture(parameter)
                 ? state
                 : state.Set(parameter, context.Arguments[parameter.Ordinal]);
         }
@@ -104,22 +104,22 @@ internal sealed partial class BodyInterpreter
             return Instance.CreateSequence(_yielded.Distinct());
         }
 
-        if (_results.TrueForAll(result => result.Value is Aborted))
+        if (_results.TrueForAll(result => result.Value is AbortedResult))
         {
-            var outcome = _results.Select(result => ((Aborted)result.Value).Outcome).FirstOrDefault() ?? _firstThrown;
-            return outcome is null ? Value.Unknown : new Aborted(outcome);
+            var outcome = _results.Select(result => ((AbortedResult)result.Value).Outcome).FirstOrDefault() ?? _firstThrown;
+            return outcome is null ? Value.Unknown : new AbortedResult(outcome);
         }
 
-        return Union.Create(_results.Where(result => result.Value is not Aborted));
+        return Union.Create(_results.Where(result => result.Value is not AbortedResult));
     }
 
-    private void Run(Worklist worklist)
+    private void RunWorklist(BlockWorklist worklist)
     {
-        while (worklist.TryTake(out var ordinal, out var state) && !_graph.IsCutOff)
+        while (worklist.TryTake(out var ordinal, out var state) && !_graph.IsStepLimitExceeded)
         {
             _block = Blocks[ordinal];
             _blockState = _state = state;
-            _scenario?.Reached.Add(_block);
+            _scenario?.ReachedBlocks.Add(_block);
             EnterHandlers(worklist);
             foreach (var operation in _block.Operations)
             {
@@ -133,7 +133,7 @@ internal sealed partial class BodyInterpreter
         }
     }
 
-    private void FollowBranches(Worklist worklist)
+    private void FollowBranches(BlockWorklist worklist)
     {
         var block = _block;
         var value = Evaluate(block.BranchValue);
@@ -150,18 +150,21 @@ internal sealed partial class BodyInterpreter
         var state = _state;
         if (block.ConditionalSuccessor is not { } conditional)
         {
-            Follow(block.FallThroughSuccessor, state, value, worklist);
+            FollowBranch(block.FallThroughSuccessor, state, value, worklist);
             return;
         }
 
-        var test = block.ConditionKind == ControlFlowConditionKind.WhenTrue ? Test.From(value) : Test.From(value).Not();
+        var test =
+            block.ConditionKind == ControlFlowConditionKind.WhenTrue
+                ? SymbolicBoolean.From(value)
+                : SymbolicBoolean.From(value).Not();
         test = RefineTest(test, block);
-        Follow(conditional, state.When(test.WhenTrue), Value.Unknown, worklist);
-        Follow(block.FallThroughSuccessor, state.When(test.WhenFalse), Value.Unknown, worklist);
+        FollowBranch(conditional, state.WithCondition(test.WhenTrue), Value.Unknown, worklist);
+        FollowBranch(block.FallThroughSuccessor, state.WithCondition(test.WhenFalse), Value.Unknown, worklist);
     }
 
-    /// <summary>Adjusts the conditions of a branch. <see cref="Test.WhenTrue"/> belongs to the conditional successor.</summary>
-    private Test RefineTest(Test test, BasicBlock block)
+    /// <summary>Adjusts the conditions of a branch. <see cref="SymbolicBoolean.WhenTrue"/> belongs to the conditional successor.</summary>
+    private SymbolicBoolean RefineTest(SymbolicBoolean test, BasicBlock block)
     {
         if (test.WhenTrue.IsFalse || test.WhenFalse.IsFalse || _scenario is not null)
         {
@@ -169,29 +172,31 @@ internal sealed partial class BodyInterpreter
         }
 
         // A branch that only throws validates a required setting, so the other branch counts as unconditional.
-        if (OnlyThrows(block.ConditionalSuccessor!))
+        if (IsThrowOnlyBranch(block.ConditionalSuccessor!))
         {
             return test with { WhenFalse = Condition.True };
         }
 
-        if (OnlyThrows(block.FallThroughSuccessor!))
+        if (IsThrowOnlyBranch(block.FallThroughSuccessor!))
         {
             return test with { WhenTrue = Condition.True };
         }
 
-        if (!TracksBranches || block.BranchValue is IIsNullOperation || IsLoopCondition(block.BranchValue!))
+        if (!ShouldTrackBranches || block.BranchValue is IIsNullOperation || IsLoopCondition(block.BranchValue!))
         {
             return test;
         }
 
         var reason = _context.IsFilter ? "only some requests reach this code" : UndecidedReason;
-        var taken = Condition.Test(new(VariableKind.Branch, $"{_node.Id:D7}:{_iteration}:{block.Ordinal:D5}", reason));
+        var taken = Condition.CreateEqualityTest(
+            new(VariableKind.Branch, $"{_node.Id:D7}:{_iteration}:{block.Ordinal:D5}", reason)
+        );
         return new(test.WhenTrue.And(test.WhenFalse.Not().Or(taken)), test.WhenFalse.And(test.WhenTrue.Not().Or(taken.Not())));
     }
 
-    private bool OnlyThrows(ControlFlowBranch branch) => branch.Destination is { } target && !_body.CanReturn(target);
+    private bool IsThrowOnlyBranch(ControlFlowBranch branch) => branch.Destination is { } target && !_body.CanReturn(target);
 
-    private void Follow(ControlFlowBranch? branch, FlowState state, Value value, Worklist worklist)
+    private void FollowBranch(ControlFlowBranch? branch, FlowState state, Value value, BlockWorklist worklist)
     {
         if (branch is null || state.Condition.IsFalse)
         {
@@ -201,7 +206,7 @@ internal sealed partial class BodyInterpreter
         switch (branch.Semantics)
         {
             case ControlFlowBranchSemantics.Throw or ControlFlowBranchSemantics.Rethrow:
-                Throw(branch, state, value, worklist);
+                FollowThrow(branch, state, value, worklist);
                 break;
             case ControlFlowBranchSemantics.StructuredExceptionHandling:
                 LeaveHandlerBlock(branch.Source, state, worklist);
@@ -210,11 +215,11 @@ internal sealed partial class BodyInterpreter
                 state = LeaveRegions(branch, RunFinallyBlocks(branch, state));
                 if (target.Kind == BasicBlockKind.Exit)
                 {
-                    Return(value, state, branch.Source);
+                    FollowReturn(value, state, branch.Source);
                 }
                 else
                 {
-                    worklist.Post(branch.Source.Ordinal, target.Ordinal, state);
+                    worklist.Enqueue(branch.Source.Ordinal, target.Ordinal, state);
                 }
 
                 break;
@@ -238,19 +243,19 @@ internal sealed partial class BodyInterpreter
         foreach (var region in branch.FinallyRegions)
         {
             FlowState? completed = null;
-            var inner = new Worklist(region.FirstBlockOrdinal, region.LastBlockOrdinal, leave: null)
+            var inner = new BlockWorklist(region.FirstBlockOrdinal, region.LastBlockOrdinal, leave: null)
             {
-                Complete = end => completed = completed?.Join(end) ?? end,
+                OnFinallyCompleted = end => completed = completed?.Join(end) ?? end,
             };
-            inner.Post(-1, region.FirstBlockOrdinal, state);
-            Run(inner);
+            inner.Enqueue(-1, region.FirstBlockOrdinal, state);
+            RunWorklist(inner);
             state = completed ?? state with { Condition = Condition.False };
         }
 
         return state;
     }
 
-    private void Return(Value value, FlowState state, BasicBlock block)
+    private void FollowReturn(Value value, FlowState state, BasicBlock block)
     {
         if (state.Condition.IsFalse)
         {
@@ -269,14 +274,19 @@ internal sealed partial class BodyInterpreter
         }
 
         value = _body.Method is null ? state[ResultKey] : value;
-        _results.Add(new(state[AbortedKey] is Thrown or ErrorValue ? new Aborted(state[AbortedKey]) : value, state.Condition));
+        _results.Add(
+            new(
+                state[AbortedKey] is ThrownException or ErrorValue ? new AbortedResult(state[AbortedKey]) : value,
+                state.Condition
+            )
+        );
     }
 
     /// <summary>
     /// Evaluates the body of a <c>foreach</c> statement once for each known element, so that values which belong together, such
     /// as a class and its interfaces, stay together.
     /// </summary>
-    private bool TryUnrollLoop(Worklist outer)
+    private bool TryUnrollLoop(BlockWorklist outer)
     {
         var head = _block;
         if (
@@ -303,9 +313,9 @@ internal sealed partial class BodyInterpreter
             }
 
             _iteration = ++_iterationCount;
-            var skipped = state.When(element.Condition.Not());
+            var skipped = state.WithCondition(element.Condition.Not());
             var next = skipped.Condition.IsFalse ? null : skipped;
-            var inner = new Worklist(head.Ordinal + 1, last, (source, target, end) =>
+            var inner = new BlockWorklist(head.Ordinal + 1, last, (source, target, end) =>
             {
                 if (target == head.Ordinal)
                 {
@@ -313,18 +323,22 @@ internal sealed partial class BodyInterpreter
                 }
                 else
                 {
-                    outer.Post(source, target, end);
+                    outer.Enqueue(source, target, end);
                 }
             });
-            inner.Post(-1, first.Ordinal, state.When(element.Condition).Set(id, CollectionIntrinsics.CreateEnumerator(element)));
-            Run(inner);
+            inner.Enqueue(
+                -1,
+                first.Ordinal,
+                state.WithCondition(element.Condition).Set(id, CollectionIntrinsics.CreateEnumerator(element))
+            );
+            RunWorklist(inner);
             state = element.Value.IsUnknown && next is not null ? state.Widen(next) : next;
         }
 
         _iteration = outerIteration;
         if (state is not null)
         {
-            Follow(done, state, Value.Unknown, outer);
+            FollowBranch(done, state, Value.Unknown, outer);
         }
 
         return true;

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Flow;
 internal static class FailureCounts
 {
     /// <summary>A number that is at least 1.</summary>
-    public static Value Positive { get; } = new Marker(nameof(Positive));
+    public static Value Positive { get; } = new MarkerValue(nameof(Positive));
 
     /// <summary>Compares a count with a constant. Returns null if the result is unknown.</summary>
     public static bool? Compare(Value left, BinaryOperatorKind comparison, Value right)

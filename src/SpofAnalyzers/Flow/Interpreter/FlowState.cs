@@ -15,7 +15,8 @@ internal sealed record FlowState(Condition Condition, ImmutableDictionary<object
         return variables == Variables ? this : this with { Variables = variables };
     }
 
-    public FlowState When(Condition condition) => condition.IsTrue ? this : this with { Condition = Condition.And(condition) };
+    public FlowState WithCondition(Condition condition) =>
+        condition.IsTrue ? this : this with { Condition = Condition.And(condition) };
 
     /// <summary>Merges the state of another path. Values that differ keep the conditions of their paths.</summary>
     public FlowState Join(FlowState other)
@@ -33,7 +34,10 @@ internal sealed record FlowState(Condition Condition, ImmutableDictionary<object
     /// </summary>
     public FlowState Widen(FlowState next) =>
         Merge(next, static (first, second) =>
-            Union.Create(first, second.Map(static value => value is Instance or Function or Faulted ? value : Value.Unknown))
+            Union.Create(
+                first,
+                second.Map(static value => value is Instance or Function or FaultedResult ? value : Value.Unknown)
+            )
         );
 
     /// <summary>Merges the variables of another state. Returns the same instance if nothing changes.</summary>

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Flow;
 internal sealed class ClientIntrinsics : IIntrinsic
 {
     /// <summary>The names of common object and disposal methods, which never call the server.</summary>
-    private static readonly HashSet<string> ObjectMembers =
+    private static readonly HashSet<string> CommonObjectMemberNames =
     [
         "Dispose",
         "DisposeAsync",
@@ -17,7 +17,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
     ];
 
     /// <summary>LINQ operators, which only build a query.</summary>
-    private static readonly HashSet<string> QueryOperators =
+    private static readonly HashSet<string> QueryOperatorNames =
     [
         "Where",
         "Select",
@@ -43,7 +43,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         "AsAsyncEnumerable",
     ];
 
-    private static readonly string[] SettingsSuffixes =
+    private static readonly string[] SettingsTypeSuffixes =
     [
         "Builder",
         "Settings",
@@ -55,7 +55,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
     ];
 
     /// <summary>Returns true if a call adds a client to a container or to options, as opposed to returning it.</summary>
-    public static bool IsRegistration(Call call) =>
+    public static bool IsRegistration(EvaluatedCall call) =>
         call.Kind == CallKind.Method
         && (
             call.Name.StartsWith("Add", StringComparison.Ordinal)
@@ -68,19 +68,19 @@ internal sealed class ClientIntrinsics : IIntrinsic
         instance.Connection is not null && instance.Type?.FindLibraryType("ClientBase") is not null;
 
     /// <summary>Makes a new object a client if its class derives from a client of a library.</summary>
-    public static void AttachConnection(Instance instance, Call call, CallScope scope)
+    public static void AttachConnection(Instance instance, EvaluatedCall call, CallScope scope)
     {
         if (instance.Type is { BaseType.Symbol.SpecialType: not SpecialType.System_Object } type && HasLibraryBaseClass(type))
         {
-            var channel = type.FindLibraryType("ClientBase") is null ? null : FindClient(call.Values)?.Connection;
+            var channel = type.FindLibraryType("ClientBase") is null ? null : FindClient(call.ArgumentValues)?.Connection;
             instance.Connection = channel ?? scope.Graph.Dependencies.FindByType(type);
         }
     }
 
     /// <summary>Evaluates <c>OnConfiguring</c>, in which a <c>DbContext</c> can select its database.</summary>
-    public static void ConfigureContext(Instance instance, CallScope scope)
+    public static void RunOnConfiguring(Instance instance, CallScope scope)
     {
-        if (instance is { Connection.IsContext: true, Type: { } type })
+        if (instance is { Connection.IsDbContext: true, Type: { } type })
         {
             var builder = new Instance(Type: null)
             {
@@ -94,10 +94,10 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
     }
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
-        if (HttpClients.Evaluate(call, scope) is { } result)
+        if (HttpClientIntrinsics.Evaluate(call, scope) is { } result)
         {
             return result;
         }
@@ -108,12 +108,12 @@ internal sealed class ClientIntrinsics : IIntrinsic
             && !(first.Server.IsWeb && first.Calls.Count > 0 && table.FindCalledBy(call.Syntax).Count > 0)
         )
         {
-            return Create(call, declared, scope);
+            return EvaluateClientCreation(call, declared, scope);
         }
 
         var connection =
             call.Receiver is null && call.ReceiverType is { } owner
-                ? FindStatic(owner, call, table)
+                ? FindStaticFacadeConnection(owner, call, table)
                 : (call.Receiver as Instance)?.Connection;
         if (connection is not null)
         {
@@ -125,9 +125,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return CallServer(call, new(called), scope);
         }
 
-        return Serialization.TryWriteArguments(call, scope)
+        return ResponseSerialization.TrySerializeArguments(call, scope)
             ? null
-            : EvaluateCompiledQuery(call, scope) ?? PassClient(call, scope);
+            : EvaluateCompiledQuery(call, scope) ?? EvaluateCallWithClientArgument(call, scope);
     }
 
     private static bool HasLibraryBaseClass(ClosedType type) =>
@@ -141,17 +141,17 @@ internal sealed class ClientIntrinsics : IIntrinsic
             .FirstOrDefault(instance => instance.Connection is not null);
 
     /// <summary>Returns the connection for a static facade, such as that of a job store.</summary>
-    private static Connection? FindStatic(ClosedType owner, Call call, DependencyTable table) =>
+    private static ClientConnection? FindStaticFacadeConnection(ClosedType owner, EvaluatedCall call, DependencyTable table) =>
         call.Kind == CallKind.Method
         && table.FindByType(owner) is { } connection
-        && ListsAsRemote(connection, owner.Name, call.Name)
+        && IsModeledAsRemote(connection, owner.Name, call.Name)
             ? connection
             : null;
 
-    private static bool ListsAsRemote(Connection connection, string? type, string method) =>
-        connection.Candidates.Any(candidate => candidate.Library?.Calls?.Include(type ?? "", method) == true);
+    private static bool IsModeledAsRemote(ClientConnection connection, string? type, string method) =>
+        connection.Candidates.Any(candidate => candidate.Library?.RemoteCalls?.Contains(type ?? "", method) == true);
 
-    private static void AddAliases(Call call, CallScope scope)
+    private static void AddAliases(EvaluatedCall call, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
         if (!table.Models.SharedConnections.TryGetValue(call.Name, out var shared) || table.FindCreatedBy(call).Count > 0)
@@ -164,14 +164,14 @@ internal sealed class ClientIntrinsics : IIntrinsic
         );
         var owner = shared.Service is { } service
             ? scope.Types.GetByName(service)
-            : named.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsContext: true });
+            : named.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsDbContext: true });
         if (owner is not null)
         {
             table.AddAlias(shared.Types, owner);
         }
     }
 
-    private static Value Create(Call call, IReadOnlyList<RemoteDependency> declared, CallScope scope)
+    private static Value EvaluateClientCreation(EvaluatedCall call, IReadOnlyList<RemoteDependency> declared, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
         if (!scope.IsStartup)
@@ -184,7 +184,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var marker = scope.Allocate(call with { Name = "Connection" }, null, isExact: false);
         if (marker.Connection is not { } connection)
         {
-            marker.Connection = connection = new(declared) { Creation = call, Address = FindAddress(call, table.Models) };
+            marker.Connection = connection = new(declared) { CreationCall = call, Address = FindAddress(call, table.Models) };
             table.AddCreation(connection);
         }
 
@@ -198,12 +198,12 @@ internal sealed class ClientIntrinsics : IIntrinsic
             client.Connection = connection;
         }
 
-        var connectsLater = declared[0].ConnectsLater || call[0].AsString?.Contains(ClientOptions.ConnectsLater) == true;
+        var connectsLater = declared[0].IsConnectedLazily || call[0].AsString?.Contains(ClientOptions.ConnectsLater) == true;
         var connects =
             call.Kind == CallKind.Method
             && !connectsLater
-            && !IsLocal(call, connection, table.Models)
-            && !LibraryCalls.IsSetupName(call.Name);
+            && !IsLocalCall(call, connection, table.Models)
+            && !LibraryCalls.IsSetupMethodName(call.Name);
         if (connects)
         {
             scope.AddRemoteCall(new(connection, call.Syntax));
@@ -222,18 +222,19 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static ClosedType? UnwrapTask(ClosedType? type) =>
         type is { Name: nameof(Task) or nameof(ValueTask) } ? type.Arguments.FirstOrDefault() : type;
 
-    private static Value? FindAddress(Call call, LibraryModels models)
+    private static Value? FindAddress(EvaluatedCall call, LibraryModels models)
     {
-        var apis = call.Kind == CallKind.Construction ? models.ConstructorsOf(call.Name) : models.MethodsNamed(call.Name);
-        if (call.Method is { } method && Array.FindAll(apis, api => api.Means(method)) is [_, ..] bound)
+        var apis =
+            call.Kind == CallKind.Construction ? models.GetConstructorModels(call.Name) : models.GetMethodModels(call.Name);
+        if (call.Method is { } method && Array.FindAll(apis, api => api.Matches(method)) is [_, ..] bound)
         {
             apis = bound;
         }
 
-        if (Array.Exists(apis, api => api.IsNamed))
+        if (Array.Exists(apis, api => api.TakesConnectionOrServiceName))
         {
             var isConnectionName = Array.Exists(apis, api => api.Address.Form == AddressKind.ConnectionName);
-            return isConnectionName && call[0].AsString is { } name && IsName(name)
+            return isConnectionName && call[0].AsString is { } name && IsConnectionName(name)
                 ? new Setting("ConnectionStrings:" + name)
                 : null;
         }
@@ -244,19 +245,19 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var address = call.IsBound ? byName.FirstOrDefault() : call[0];
 
         // Some libraries accept either a connection string or its name in the same parameter.
-        return address?.AsString is { } text && IsName(text) ? null : address;
+        return address?.AsString is { } text && IsConnectionName(text) ? null : address;
     }
 
-    private static bool IsName(string text) => text.IndexOfAny(['=', ':', '.']) < 0;
+    private static bool IsConnectionName(string text) => text.IndexOfAny(['=', ':', '.']) < 0;
 
-    private static Value? EvaluateMember(Call call, Connection connection, CallScope scope)
+    private static Value? EvaluateMember(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var models = scope.Graph.Dependencies.Models;
         switch (call.Kind)
         {
             case CallKind.Set:
                 if (
-                    Addresses.IsAddressMember(call.Name)
+                    AddressValues.IsAddressMember(call.Name)
                     && connection.ServiceType is null
                     && call.Receiver is Instance { IsPlaceholder: false }
                 )
@@ -265,14 +266,16 @@ internal sealed class ClientIntrinsics : IIntrinsic
                 }
 
                 return Value.Unknown;
-            case CallKind.Get when Addresses.IsAddressMember(call.Name) && connection.Address is { } address:
+            case CallKind.Get when AddressValues.IsAddressMember(call.Name) && connection.Address is { } address:
                 return Union.Create(address, Value.Unknown);
-            case CallKind.Get when GetLibraries(connection, models).Any(library => library.ConnectionStates.Contains(call.Name)):
+            case CallKind.Get
+                when GetLibraries(connection, models).Any(library => library.ConnectionStateProperties.Contains(call.Name)):
                 scope.AddRemoteCall(new(connection, call.Syntax) { FailureResult = Value.False });
                 return Value.Unknown;
             case CallKind.Get:
                 var isData =
-                    call.ResultType is { IsScalar: true } or { IsSource: true } || call.Name is "Current" or Call.Indexer;
+                    call.ResultType is { IsScalar: true } or { IsSource: true }
+                    || call.Name is "Current" or EvaluatedCall.IndexerName;
                 return isData || GetLibraries(connection, models).Any(library => library.LocalMembers.Contains(call.Name))
                     ? Value.Unknown
                     : connection.GetClient(call.ResultType);
@@ -284,7 +287,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
     }
 
     /// <summary>Assigns the address of a connection. After a conditional assignment, the old address remains possible.</summary>
-    private static void SetAddress(Connection connection, Value address, CallScope scope)
+    private static void SetAddress(ClientConnection connection, Value address, CallScope scope)
     {
         if (connection.Address is not { } previous || !scope.IsConditional)
         {
@@ -296,22 +299,22 @@ internal sealed class ClientIntrinsics : IIntrinsic
         connection.Address = Union.Create([new(address, scope.Condition), new(previous, keepsPrevious)]);
     }
 
-    private static Value EvaluateMethod(Call call, Connection connection, CallScope scope)
+    private static Value EvaluateMethod(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var models = scope.Graph.Dependencies.Models;
         var client = call.Receiver ?? Value.Unknown;
-        if (!IsLocal(call, connection, models))
+        if (!IsLocalCall(call, connection, models))
         {
             return CallServer(call, connection, scope);
         }
 
         LibraryCalls.InvokeCallbacks(
-            call.IsBound || !QueryOperators.Contains(call.Name) ? call : call with { Arguments = [] },
-            scope.AsCallback()
+            call.IsBound || !QueryOperatorNames.Contains(call.Name) ? call : call with { Arguments = [] },
+            scope.WithCallbackMode()
         );
         var result = UnwrapTask(call.ResultType);
         var isData =
-            ObjectMembers.Contains(call.Name)
+            CommonObjectMemberNames.Contains(call.Name)
             || result is { IsScalar: true }
             || GetLibraries(connection, models).Any(library => library.LocalMembers.Contains(call.Name));
         if (isData)
@@ -323,16 +326,16 @@ internal sealed class ClientIntrinsics : IIntrinsic
     }
 
     /// <summary>Returns true for a method of a client that does not need the server.</summary>
-    private static bool IsLocal(Call call, Connection connection, LibraryModels models)
+    private static bool IsLocalCall(EvaluatedCall call, ClientConnection connection, LibraryModels models)
     {
         var type = call.ReceiverType?.Name ?? (call.Receiver as Instance)?.Type?.Name ?? "";
-        if (ObjectMembers.Contains(call.Name) || call.Method?.MethodKind == MethodKind.Constructor)
+        if (CommonObjectMemberNames.Contains(call.Name) || call.Method?.MethodKind == MethodKind.Constructor)
         {
             return true;
         }
 
         if (
-            ListsAsRemote(connection, type, call.Name)
+            IsModeledAsRemote(connection, type, call.Name)
             || call.DeclaringType is { IsSource: true }
             || (connection.Server == Server.Grpc && type.EndsWith("Client", StringComparison.Ordinal))
         )
@@ -342,9 +345,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
 
         var result = call.ResultType is { IsMissing: false } known ? known.Name : "";
         return result.EndsWith("Queryable", StringComparison.Ordinal)
-            || (QueryOperators.Contains(call.Name) && call.DeclaringType?.Name is not nameof(Enumerable))
+            || (QueryOperatorNames.Contains(call.Name) && call.DeclaringType?.Name is not nameof(Enumerable))
             || (
-                Array.Exists(SettingsSuffixes, suffix => type.EndsWith(suffix, StringComparison.Ordinal))
+                Array.Exists(SettingsTypeSuffixes, suffix => type.EndsWith(suffix, StringComparison.Ordinal))
                 && !TaskIntrinsics.IsAwaited(call.Syntax)
                 && call.DeclaringType?.Name != "IMongoCollection"
             )
@@ -353,31 +356,35 @@ internal sealed class ClientIntrinsics : IIntrinsic
     }
 
     /// <summary>Returns the models that describe the members of a client.</summary>
-    private static IEnumerable<Library> GetLibraries(Connection connection, LibraryModels models)
+    private static IEnumerable<Library> GetLibraries(ClientConnection connection, LibraryModels models)
     {
         var own = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>().FirstOrDefault();
         return models.Libraries.Where(library =>
             library == own
             || (library.Server == connection.Server && (own is null || library.Namespaces.Intersect(own.Namespaces).Any()))
-            || (library.ContextCalls.Length > 0 && connection.IsContext)
-            || (library.Server == Server.Database && (connection.IsContext || connection.Server?.Kind == ServerKind.Database))
+            || (library.ContextCalls.Length > 0 && connection.IsDbContext)
+            || (library.Server == Server.Database && (connection.IsDbContext || connection.Server?.Kind == ServerKind.Database))
         );
     }
 
     /// <summary>Adds a remote call, and returns the client that it yields or an unknown value.</summary>
-    public static Value CallServer(Call call, Connection connection, CallScope scope)
+    public static Value CallServer(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
         var type = call.ReceiverType?.Name ?? "";
         var failure = table.Models.ReturnsFailure(type, call.Name) ? new ErrorValue(IsCausedByOutage: true) : null;
-        var remote = HttpClients.DescribeRequest(new(connection, call.Syntax) { FailureResult = failure }, call, scope);
-        LimitByModel(call, connection, scope).AddRemoteCall(remote);
-        HttpClients.RunHandlers(connection, scope);
-        if (call.Callback is not null && !IsJob(call))
+        var remote = HttpClientIntrinsics.WithRequestDetails(
+            new(connection, call.Syntax) { FailureResult = failure },
+            call,
+            scope
+        );
+        LimitStrengthByModel(call, connection, scope).AddRemoteCall(remote);
+        HttpClientIntrinsics.RunMessageHandlers(connection, scope);
+        if (call.Callback is not null && !IsJobEnqueueCall(call))
         {
             var output = call.Name.StartsWith("GetOr", StringComparison.Ordinal)
-                ? ResilienceIntrinsics.InvokeFactory(call, scope)
-                : LibraryCalls.InvokeCallbacks(call, scope.AsCallback());
+                ? ResilienceIntrinsics.InvokeCacheFactory(call, scope)
+                : LibraryCalls.InvokeCallbacks(call, scope.WithCallbackMode());
             return call.Name.StartsWith("Execute", StringComparison.Ordinal) ? output : Value.Unknown;
         }
 
@@ -393,29 +400,34 @@ internal sealed class ClientIntrinsics : IIntrinsic
     }
 
     /// <summary>Makes a remote call optional if the library does not report its failure.</summary>
-    private static CallScope LimitByModel(Call call, Connection connection, CallScope scope)
+    private static CallScope LimitStrengthByModel(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var models = scope.Graph.Dependencies.Models;
-        if (models.IsSpared(call.ReceiverType?.Name ?? "", call.Name))
+        if (models.IsDegradingCall(call.ReceiverType?.Name ?? "", call.Name))
         {
-            return scope.LimitTo(Need.Soft, "the library tolerates its failure, but responds more slowly");
+            return scope.WithMaxStrength(
+                CallDependencyStrength.Soft,
+                "the library tolerates its failure, but responds more slowly"
+            );
         }
 
         var isFireAndForget = call
-            .Values.OfType<EnumMember>()
+            .ArgumentValues.OfType<EnumMember>()
             .Any(flag => GetLibraries(connection, models).Any(library => library.FireAndForgetFlags.Contains(flag.Name)));
-        return isFireAndForget ? scope.LimitTo(Need.Soft, "the call does not wait for a response") : scope;
+        return isFireAndForget
+            ? scope.WithMaxStrength(CallDependencyStrength.Soft, "the call does not wait for a response")
+            : scope;
     }
 
     /// <summary>Returns true for a call that stores an expression, which a worker runs later.</summary>
-    public static bool IsJob(Call call) =>
+    public static bool IsJobEnqueueCall(EvaluatedCall call) =>
         call.Name is "Enqueue" or "Schedule" or "AddOrUpdate" or "ContinueJobWith"
         && call.Arguments.Any(argument =>
             argument.Value is Closure && (!call.IsBound || LibraryCalls.IsExpressionTree(argument))
         );
 
     /// <summary>Evaluates the creation or invocation of an EF Core compiled query. Returns null for other calls.</summary>
-    private static Value? EvaluateCompiledQuery(Call call, CallScope scope)
+    private static Value? EvaluateCompiledQuery(EvaluatedCall call, CallScope scope)
     {
         if (call.Name is "CompileQuery" or "CompileAsyncQuery")
         {
@@ -424,19 +436,20 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return query;
         }
 
-        if (call.Previous?.Name is not ("CompileQuery" or "CompileAsyncQuery") || call.Arguments is not [var first, ..])
+        if (call.PreviousInChain?.Name is not ("CompileQuery" or "CompileAsyncQuery") || call.Arguments is not [var first, ..])
         {
             return null;
         }
 
-        var context = first.Value.IsUnknown && first.Type is { } type ? scope.Graph.Services.Infer(type, scope) : first.Value;
+        var context =
+            first.Value.IsUnknown && first.Type is { } type ? scope.Graph.Services.InferValue(type, scope) : first.Value;
         return FindClient([context])?.Connection is { } connection ? CallServer(call, connection, scope) : null;
     }
 
     /// <summary>Evaluates a library call that receives a client as an argument.</summary>
-    private static Value? PassClient(Call call, CallScope scope)
+    private static Value? EvaluateCallWithClientArgument(EvaluatedCall call, CallScope scope)
     {
-        if (call.Arguments.IsEmpty || FindClient(call.Values) is not { Connection: { } connection } client)
+        if (call.Arguments.IsEmpty || FindClient(call.ArgumentValues) is not { Connection: { } connection } client)
         {
             return null;
         }
@@ -469,7 +482,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         )
         {
             scope
-                .LimitTo(Need.Unknown, "the client is passed to a library, which may call it")
+                .WithMaxStrength(CallDependencyStrength.Unknown, "the client is passed to a library, which may call it")
                 .AddRemoteCall(new(connection, call.Syntax));
         }
 

@@ -13,7 +13,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         {
             var known = (option as Instance)?.Elements ?? [];
             elements.AddRange(known.Select(element => element with { Condition = element.Condition.And(condition) }));
-            if (!IsComplete(option, scope) && option != Value.Null && !elements.Contains(UnknownElement))
+            if (!AreAllElementsKnown(option, scope) && option != Value.Null && !elements.Contains(UnknownElement))
             {
                 elements.Add(UnknownElement);
             }
@@ -26,30 +26,30 @@ internal sealed class CollectionIntrinsics : IIntrinsic
     public static Instance CreateEnumerator(Element element) =>
         new(Type: null) { Members = { [nameof(IEnumerator<>.Current)] = GetItem(element) }, IsExact = true };
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Construction)
         {
-            return IsCollection(call.ResultType) ? Construct(call, scope) : null;
+            return IsCollection(call.ResultType) ? EvaluateConstruction(call, scope) : null;
         }
 
         if (call.Name == nameof(IEnumerator<>.Current) && call.Receiver is Instance { Type: null } enumerator)
         {
             return enumerator.FindMember(call.Name)
-                ?? Merge(enumerator.Elements?.Select(e => e with { Value = GetItem(e) }) ?? []);
+                ?? CreateUnionOfElements(enumerator.Elements?.Select(e => e with { Value = GetItem(e) }) ?? []);
         }
 
         if (
             call.Name is "Add" or "TryAdd" or "Enqueue" or "Push" or "Insert"
-            || call is { Name: Call.Indexer, Kind: CallKind.Set }
+            || call is { Name: EvaluatedCall.IndexerName, Kind: CallKind.Set }
         )
         {
-            return Add(call, scope);
+            return EvaluateAdd(call, scope);
         }
 
         if (call is { Name: "WriteAsync" or "TryWrite", ReceiverType: { Name: "ChannelWriter", Arguments: [var item] } })
         {
-            scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetChannelName(item), call[0]);
+            scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetChannelStorageKey(item), call[0]);
             return Value.Unknown;
         }
 
@@ -68,14 +68,14 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         var elements = GetElements(collection, scope);
         return elements.TrueForAll(element => element.Value.IsUnknown) && elements.Count > 0
             ? null
-            : Query(elements, call, scope);
+            : EvaluateQuery(elements, call, scope);
     }
 
     /// <summary>
     /// Returns true if the collection has no untracked elements. Code that is not yet evaluated can add to a mutable collection,
     /// but startup code runs in order, and a registry of types, delegates or services that it fills does not change later.
     /// </summary>
-    private static bool IsComplete(Value value, CallScope scope)
+    private static bool AreAllElementsKnown(Value value, CallScope scope)
     {
         if (value is not Instance { Elements: { } elements, HasUnknownElements: false } collection)
         {
@@ -101,10 +101,10 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             ? element.Value
             : new Instance(Type: null) { Members = { ["Key"] = element.Key, ["Value"] = element.Value }, IsExact = true };
 
-    private static Value Merge(IEnumerable<Element> elements) =>
-        Union.Create(elements.Select(element => new Option(element.Value, element.Condition)));
+    private static Value CreateUnionOfElements(IEnumerable<Element> elements) =>
+        Union.Create(elements.Select(element => new GuardedValue(element.Value, element.Condition)));
 
-    private static Instance Construct(Call call, CallScope scope)
+    private static Instance EvaluateConstruction(EvaluatedCall call, CallScope scope)
     {
         var collection = scope.Allocate(call, call.ResultType, isExact: true);
         var source = call.Arguments.FirstOrDefault(argument => argument.Type?.FindLibraryType(nameof(IEnumerable<>)) is not null);
@@ -112,7 +112,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         return collection;
     }
 
-    private static Value? Add(Call call, CallScope scope)
+    private static Value? EvaluateAdd(EvaluatedCall call, CallScope scope)
     {
         if (
             call.Arguments.IsEmpty
@@ -123,7 +123,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         }
 
         var value = call.Arguments.Last().Value;
-        scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetCollectionName(scope), value);
+        scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetCollectionStorageKey(scope), value);
         MediatorIntrinsics.RaiseDomainEvent(call.Arguments.Last(), scope);
         if (call.Receiver is Instance { Elements: not null } collection)
         {
@@ -141,7 +141,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         var condition = scope.IsStartup ? scope.FullCondition.Assume(collection.CreationCondition) : scope.Condition;
         element = element with { Condition = element.Condition.And(condition) };
         var isPlainObject = element.Value is Instance { IsPinned: false, Connection: null };
-        var isTracked = scope.IsStartup || (!isPlainObject && elements.Count < InterpreterLimits.UnionSize);
+        var isTracked = scope.IsStartup || (!isPlainObject && elements.Count < InterpreterLimits.MaxUnionSize);
         if (!isTracked || element.Value.IsUnknown)
         {
             collection.HasUnknownElements = true;
@@ -152,7 +152,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         }
     }
 
-    private static Value? Query(List<Element> elements, Call call, CallScope scope) =>
+    private static Value? EvaluateQuery(List<Element> elements, EvaluatedCall call, CallScope scope) =>
         call.Name switch
         {
             "GetEnumerator"
@@ -173,29 +173,29 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             "Where" or "FindAll" => CreateSequence(Filter(elements, call, scope), call, scope),
             "OfType" => CreateSequence(
                 elements.Where(element =>
-                    !Operators.TestType(element.Value, call.TypeArguments.FirstOrDefault(), scope.Graph).WhenTrue.IsFalse
+                    !ValueOperators.TestType(element.Value, call.TypeArguments.FirstOrDefault(), scope.Graph).WhenTrue.IsFalse
                 ),
                 call,
                 scope
             ),
             "Select" or "ConvertAll" => CreateSequence(Project(elements, call[0], scope), call, scope),
             "SelectMany" => CreateSequence(Flatten(elements, call, scope), call, scope),
-            "ToDictionary" => CreateSequence(ToDictionary(elements, call, scope), call, scope),
+            "ToDictionary" => CreateSequence(EvaluateToDictionary(elements, call, scope), call, scope),
             "First" or "Single" or "Last" => FindFirst(
                 Filter(call.Name == "Last" ? [.. elements.AsEnumerable().Reverse()] : elements, call, scope),
                 orNull: false
             ),
             "FirstOrDefault" or "SingleOrDefault" or "Find" => FindFirst(Filter(elements, call, scope), orNull: true),
-            "Any" or "Exists" => TestAny(elements, element => Apply(call.Callback, element, scope)),
-            "Contains" => TestAny(elements, element => Operators.TestEqual(element.Value, call[0])),
+            "Any" or "Exists" => TestAny(elements, element => EvaluatePredicate(call.Callback, element, scope)),
+            "Contains" => TestAny(elements, element => ValueOperators.TestEqual(element.Value, call[0])),
             "ForEach" => InvokeForEach(elements, call, scope, result: null),
-            Call.Indexer or "GetValueOrDefault" => Lookup(elements, call[0]),
-            "TryGetValue" => SetOutValue(Lookup(elements, call[0]), call, scope),
+            EvaluatedCall.IndexerName or "GetValueOrDefault" => FindByKey(elements, call[0]),
+            "TryGetValue" => SetOutValue(FindByKey(elements, call[0]), call, scope),
             _ => call.Callback is null ? null : InvokeForEach(elements, call, scope, result: null),
         };
 
     /// <summary>Creates a query result. Each expression reuses one object, so that a loop around the query converges.</summary>
-    private static Instance CreateSequence(IEnumerable<Element> elements, Call call, CallScope scope)
+    private static Instance CreateSequence(IEnumerable<Element> elements, EvaluatedCall call, CallScope scope)
     {
         List<Element> list = [.. elements];
         var isMutable = call.Name is "ToList" or "ToDictionary" or "ToHashSet";
@@ -204,30 +204,32 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         return sequence;
     }
 
-    private static Value InvokeForEach(List<Element> elements, Call call, CallScope scope, List<Element>? result)
+    private static Value InvokeForEach(List<Element> elements, EvaluatedCall call, CallScope scope, List<Element>? result)
     {
         foreach (var element in elements)
         {
-            LibraryCalls.InvokeCallbacks(call, scope.When(element.Condition).AsCallback(), GetItem(element));
+            LibraryCalls.InvokeCallbacks(call, scope.WithCondition(element.Condition).WithCallbackMode(), GetItem(element));
         }
 
         return result is null ? Value.Unknown : CreateSequence(result, call, scope);
     }
 
-    private static Test Apply(Value? predicate, Element element, CallScope scope) =>
-        Test.From(
-            predicate is null ? Value.True : scope.When(element.Condition).AsCallback().Invoke(predicate, GetItem(element))
+    private static SymbolicBoolean EvaluatePredicate(Value? predicate, Element element, CallScope scope) =>
+        SymbolicBoolean.From(
+            predicate is null
+                ? Value.True
+                : scope.WithCondition(element.Condition).WithCallbackMode().Invoke(predicate, GetItem(element))
         );
 
-    private static List<Element> Filter(List<Element> elements, Call call, CallScope scope)
+    private static List<Element> Filter(List<Element> elements, EvaluatedCall call, CallScope scope)
     {
         var selected = new List<Element>();
         foreach (var element in elements)
         {
-            var test = Apply(call.Callback, element, scope);
+            var test = EvaluatePredicate(call.Callback, element, scope);
             var isUndecided = !test.WhenTrue.And(test.WhenFalse).IsFalse;
             var condition = element.Condition.And(test.WhenTrue);
-            if (isUndecided && element.Value is TypeValue && elements.Count > InterpreterLimits.UnionSize)
+            if (isUndecided && element.Value is TypeValue && elements.Count > InterpreterLimits.MaxUnionSize)
             {
                 // Keeping all types of an assembly would be no better than knowing none.
                 return [UnknownElement];
@@ -236,7 +238,9 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             if (isUndecided && !element.Value.IsUnknown)
             {
                 var key = $"{scope.Node.Id}:{call.Syntax.SpanStart}:{selected.Count}";
-                condition = condition.And(Condition.Test(new(VariableKind.Choice, key, CallDispatcher.UnknownClassReason)));
+                condition = condition.And(
+                    Condition.CreateEqualityTest(new(VariableKind.Choice, key, CallDispatcher.UnknownClassReason))
+                );
             }
 
             if (!condition.IsFalse)
@@ -250,27 +254,27 @@ internal sealed class CollectionIntrinsics : IIntrinsic
 
     private static List<Element> Project(List<Element> elements, Value selector, CallScope scope) =>
         elements.ConvertAll(element => new Element(
-            scope.When(element.Condition).AsCallback().Invoke(selector, GetItem(element)),
+            scope.WithCondition(element.Condition).WithCallbackMode().Invoke(selector, GetItem(element)),
             element.Condition
         ));
 
-    private static IEnumerable<Element> Flatten(List<Element> elements, Call call, CallScope scope) =>
+    private static IEnumerable<Element> Flatten(List<Element> elements, EvaluatedCall call, CallScope scope) =>
         from pair in elements.Zip(Project(elements, call[0], scope), (outer, inner) => (Outer: outer, Inner: inner))
         from element in GetElements(pair.Inner.Value, scope)
         let value = call.Arguments.Length > 1
-            ? scope.AsCallback().Invoke(call[1], pair.Outer.Value, element.Value)
+            ? scope.WithCallbackMode().Invoke(call[1], pair.Outer.Value, element.Value)
             : element.Value
         select new Element(value, element.Condition.And(pair.Outer.Condition));
 
-    private static IEnumerable<Element> ToDictionary(List<Element> elements, Call call, CallScope scope) =>
-        (Call.IsFunction(call[1]) ? Project(elements, call[1], scope) : elements).Zip(
+    private static IEnumerable<Element> EvaluateToDictionary(List<Element> elements, EvaluatedCall call, CallScope scope) =>
+        (EvaluatedCall.IsFunction(call[1]) ? Project(elements, call[1], scope) : elements).Zip(
             Project(elements, call[0], scope),
             (element, key) => element with { Key = key.Value }
         );
 
     private static Value FindFirst(List<Element> elements, bool orNull)
     {
-        var options = new List<Option>();
+        var options = new List<GuardedValue>();
         var remaining = Condition.True;
         foreach (var element in elements)
         {
@@ -281,13 +285,15 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         return Union.Create(orNull ? options.Append(new(Value.Null, remaining)) : options);
     }
 
-    private static Value TestAny(List<Element> elements, Func<Element, Test> test) =>
+    private static Value TestAny(List<Element> elements, Func<Element, SymbolicBoolean> test) =>
         elements
-            .Select(element => (element.Value.IsUnknown ? Test.Undecided : Test.From(element.Condition)).And(test(element)))
-            .Aggregate(Test.From(Value.False), (any, next) => any.Or(next))
+            .Select(element =>
+                (element.Value.IsUnknown ? SymbolicBoolean.Undecided : SymbolicBoolean.From(element.Condition)).And(test(element))
+            )
+            .Aggregate(SymbolicBoolean.From(Value.False), (any, next) => any.Or(next))
             .Simplify();
 
-    private static Value Lookup(List<Element> elements, Value key)
+    private static Value FindByKey(List<Element> elements, Value key)
     {
         if (
             key is Constant { Content: int index }
@@ -297,15 +303,17 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             return elements.ElementAtOrDefault(index)?.Value ?? Value.Unknown;
         }
 
-        var tests = elements.ConvertAll(element => element.Key is null ? Test.Undecided : Operators.TestEqual(element.Key, key));
+        var tests = elements.ConvertAll(element =>
+            element.Key is null ? SymbolicBoolean.Undecided : ValueOperators.TestEqual(element.Key, key)
+        );
 
         // A key that the known entries can match is assumed to select one of them.
         var isDecided = tests.Exists(test => !test.WhenTrue.IsFalse && test.WhenTrue.And(test.WhenFalse).IsFalse);
         var matches = elements.Zip(tests, (element, test) => element with { Condition = element.Condition.And(test.WhenTrue) });
-        return Merge(matches.Where(element => !(isDecided && element.Value.IsUnknown)));
+        return CreateUnionOfElements(matches.Where(element => !(isDecided && element.Value.IsUnknown)));
     }
 
-    private static Value SetOutValue(Value value, Call call, CallScope scope)
+    private static Value SetOutValue(Value value, EvaluatedCall call, CallScope scope)
     {
         scope.Graph.Dispatcher.SetOutValue(call, value);
         return Value.Unknown;

@@ -6,35 +6,38 @@ namespace SpofAnalyzers.Flow;
 /// </summary>
 internal sealed class CompletionIntrinsics : IIntrinsic
 {
-    private const string Source = "TaskCompletionSource";
+    private const string CompletionSourceTypeName = "TaskCompletionSource";
 
     private readonly Dictionary<(bool IsChannel, ClosedType? Result), CallScope> _producers = [];
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         switch (call.DeclaringType?.Name, call.Name)
         {
-            case (Source, "SetException" or "TrySetException"):
+            case (CompletionSourceTypeName, "SetException" or "TrySetException"):
             case ("ChannelWriter", "Complete" or "TryComplete") when call.Arguments.Length == 1:
-                if (call[0] is Thrown thrown)
+                if (call[0] is ThrownException thrown)
                 {
-                    return new Aborted(thrown);
+                    return new AbortedResult(thrown);
                 }
 
-                GetProducers(call, scope).AddEdge(scope.Node);
+                GetProducerScope(call, scope).AddEdge(scope.Node);
                 return Value.Unknown;
-            case (Source, nameof(Task)):
+            case (CompletionSourceTypeName, nameof(Task)):
             case ("ChannelReader", "ReadAsync" or "ReadAllAsync" or "WaitToReadAsync" or "Completion"):
-                var waiter = scope.AsCallback().LimitTo(Need.Unknown, "it waits for a result that other code supplies");
-                waiter.AddEdge(GetProducers(call, scope).Node);
+                var waiter = scope
+                    .WithCallbackMode()
+                    .WithMaxStrength(CallDependencyStrength.Unknown, "it waits for a result that other code supplies");
+                waiter.AddEdge(GetProducerScope(call, scope).Node);
                 return Value.Unknown;
             default:
                 return null;
         }
     }
 
-    private CallScope GetProducers(Call call, CallScope scope) =>
-        _producers.GetOrAdd((call.DeclaringType!.Name != Source, call.DeclaringType.Arguments.FirstOrDefault()), _ =>
-            scope.Graph.CreateScope(call.Syntax)
+    private CallScope GetProducerScope(EvaluatedCall call, CallScope scope) =>
+        _producers.GetOrAdd(
+            (call.DeclaringType!.Name != CompletionSourceTypeName, call.DeclaringType.Arguments.FirstOrDefault()),
+            _ => scope.Graph.CreateScope(call.Syntax)
         );
 }

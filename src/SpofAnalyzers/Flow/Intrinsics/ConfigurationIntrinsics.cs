@@ -7,9 +7,10 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
     public const string EnvironmentKey = "ASPNETCORE_ENVIRONMENT";
 
     public static bool IsConfiguration(ClosedType? type) =>
-        type is { IsSource: false } && (type.Name == "ConfigurationManager" || ConfigurationReads.Roots.Contains(type.Name));
+        type is { IsSource: false }
+        && (type.Name == "ConfigurationManager" || ConfigurationApi.RootInterfaceNames.Contains(type.Name));
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind is CallKind.Set or CallKind.Subscription)
         {
@@ -43,38 +44,45 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
     /// Evaluates a feature flag. A flag can be enabled without a deployment, so a call behind a disabled flag is unknown, not
     /// absent.
     /// </summary>
-    private static Test TestFeature(string flag)
+    private static SymbolicBoolean TestFeature(string flag)
     {
         var setting = new Setting("FeatureManagement:" + flag);
-        var isTurnedOn = Condition.Test(new(VariableKind.Choice, setting.Key, "it is behind a feature flag that is turned off"));
-        return new(setting.Is("false").Not().Or(isTurnedOn), setting.Is("true").Not());
+        var isTurnedOn = Condition.CreateEqualityTest(
+            new(VariableKind.Choice, setting.Key, "it is behind a feature flag that is turned off")
+        );
+        return new(setting.CreateValueTest("false").Not().Or(isTurnedOn), setting.CreateValueTest("true").Not());
     }
 
     private static Value TestEnvironment(string name) =>
         FactOptions.DevelopmentEnvironments.Contains(name, StringComparer.OrdinalIgnoreCase)
             ? Value.False
-            : Test.From(Condition.TestSetting(EnvironmentKey, name));
+            : SymbolicBoolean.From(Condition.CreateSettingTest(EnvironmentKey, name));
 
     private static Value GetChild(Setting section, Value name, bool isSection = false) =>
         name.Map(option =>
-            Operators.GetText(option) is { } key ? section.GetChild(key) with { IsSection = isSection } : Value.Unknown
+            ValueOperators.FormatConstant(option) is { } key
+                ? section.GetChild(key) with
+                {
+                    IsSection = isSection,
+                }
+                : Value.Unknown
         );
 
-    private static Value? EvaluateOnSetting(Setting setting, Call call, CallScope scope) =>
+    private static Value? EvaluateOnSetting(Setting setting, EvaluatedCall call, CallScope scope) =>
         call.Name switch
         {
             "GetSection" or "GetRequiredSection" => GetChild(setting, call[0], isSection: true),
-            Call.Indexer when call.ReceiverType is not { IsScalar: true } => GetChild(setting, call[0]),
+            EvaluatedCall.IndexerName when call.ReceiverType is not { IsScalar: true } => GetChild(setting, call[0]),
             "GetConnectionString" => GetChild(setting.GetChild("ConnectionStrings"), call[0]),
-            "GetValue" => GetValue(setting, call),
+            "GetValue" => EvaluateGetValue(setting, call),
             "Value" => setting with { IsSection = false },
-            "Get" => Get(setting, call.TypeArguments.FirstOrDefault() ?? (call[0] as TypeValue)?.Type, scope),
-            "Bind" => Bind(setting, call),
+            "Get" => EvaluateGet(setting, call.TypeArguments.FirstOrDefault() ?? (call[0] as TypeValue)?.Type, scope),
+            "Bind" => EvaluateBind(setting, call),
             "First" or "FirstOrDefault" or "Single" when call.Arguments.IsEmpty => setting.GetChild("0"),
             _ => null,
         };
 
-    private static Value GetValue(Setting section, Call call)
+    private static Value EvaluateGetValue(Setting section, EvaluatedCall call)
     {
         var offset = call[0] is TypeValue ? 1 : 0;
         var fallback = call[offset + 1];
@@ -83,7 +91,7 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
             .Map(value => hasDefault && value is Setting setting ? setting.WithDefault(fallback) : value);
     }
 
-    private static Value Get(Setting section, ClosedType? type, CallScope scope) =>
+    private static Value EvaluateGet(Setting section, ClosedType? type, CallScope scope) =>
         type is null || type.IsScalar || type.IsSystem
             ? section with
             {
@@ -91,12 +99,12 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
             }
             : scope.Graph.Services.Options.GetBoundObject(type, section);
 
-    private static Value Bind(Setting root, Call call)
+    private static Value EvaluateBind(Setting root, EvaluatedCall call)
     {
         var section = call[0].AsString is null ? root : GetChild(root, call[0], isSection: true);
-        if (section is Setting bound && call.Values.OfType<Instance>().FirstOrDefault() is { } target)
+        if (section is Setting bound && call.ArgumentValues.OfType<Instance>().FirstOrDefault() is { } target)
         {
-            Heap.Bind(target, bound);
+            AbstractHeap.BindConfigurationSection(target, bound);
         }
 
         return Value.Unknown;

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Flow;
 internal static class LibraryCalls
 {
     /// <summary>Name prefixes of the startup methods that store their delegates instead of invoking them immediately.</summary>
-    private static readonly string[] SetupPrefixes =
+    private static readonly string[] SetupMethodPrefixes =
     [
         "Add",
         "TryAdd",
@@ -21,7 +21,7 @@ internal static class LibraryCalls
     ];
 
     /// <summary>The names of the parameter types that make a callback part of the startup code.</summary>
-    private static readonly HashSet<string> HostBuilders =
+    private static readonly HashSet<string> HostBuilderTypeNames =
     [
         "IServiceCollection",
         "IWebHostBuilder",
@@ -31,30 +31,34 @@ internal static class LibraryCalls
         "IConfigurationBuilder",
     ];
 
-    private static readonly HashSet<string> Hosts = ["IHost", "IWebHost", "WebApplication", "IHostBuilder"];
+    private static readonly HashSet<string> HostTypeNames = ["IHost", "IWebHost", "WebApplication", "IHostBuilder"];
 
     /// <summary>Returns true for a call that runs the host.</summary>
-    public static bool StartsHost(Call call) =>
+    public static bool IsHostStart(EvaluatedCall call) =>
         call
             is {
                 Kind: CallKind.Method,
                 Name: "Run" or "RunAsync" or "Start" or "StartAsync" or "RunConsoleAsync",
                 Callback: null
             }
-        && (call.ReceiverType is { IsMissing: false } type ? Hosts.Contains(type.Name) : call.Previous?.Name == "Build");
+        && (
+            call.ReceiverType is { IsMissing: false } type
+                ? HostTypeNames.Contains(type.Name)
+                : call.PreviousInChain?.Name == "Build"
+        );
 
     /// <summary>Returns true for a call that its caller must reach to succeed: it starts the host or grants access.</summary>
-    public static bool IsSuccessCall(Call call) =>
-        StartsHost(call) || call is { Name: "Succeed", ReceiverType.Name: "AuthorizationHandlerContext" };
+    public static bool IsSuccessCall(EvaluatedCall call) =>
+        IsHostStart(call) || call is { Name: "Succeed", ReceiverType.Name: "AuthorizationHandlerContext" };
 
-    public static bool IsSetupName(string name) =>
-        Array.Exists(SetupPrefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal));
+    public static bool IsSetupMethodName(string name) =>
+        Array.Exists(SetupMethodPrefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal));
 
     /// <summary>Returns true for a lambda that becomes an expression tree, so that it does not run where it is passed.</summary>
-    public static bool IsExpressionTree(Argument argument) =>
+    public static bool IsExpressionTree(EvaluatedArgument argument) =>
         argument.Operation?.Type?.Name == nameof(System.Linq.Expressions.Expression);
 
-    public static Value Evaluate(Call call, CallScope scope)
+    public static Value Evaluate(EvaluatedCall call, CallScope scope)
     {
         call = scope.Graph.Log.Add(call, scope);
         foreach (var intrinsic in scope.Graph.Intrinsics)
@@ -69,38 +73,38 @@ internal static class LibraryCalls
     }
 
     /// <summary>Evaluates a call that no intrinsic describes.</summary>
-    public static Value EvaluateDefault(Call call, CallScope scope) =>
+    public static Value EvaluateDefault(EvaluatedCall call, CallScope scope) =>
         call.Kind switch
         {
-            CallKind.Get => Read(call, scope),
-            CallKind.Set => Write(call, scope),
-            CallKind.Subscription => Subscribe(call, scope),
-            CallKind.Construction => Construct(call, scope),
-            _ => CallMethod(call, scope),
+            CallKind.Get => EvaluateRead(call, scope),
+            CallKind.Set => EvaluateWrite(call, scope),
+            CallKind.Subscription => EvaluateSubscription(call, scope),
+            CallKind.Construction => EvaluateConstruction(call, scope),
+            _ => EvaluateMethodCall(call, scope),
         };
 
     /// <summary>Invokes the delegates among the arguments. Returns the result of the last one.</summary>
-    public static Value InvokeCallbacks(Call call, CallScope scope, params Value[] arguments)
+    public static Value InvokeCallbacks(EvaluatedCall call, CallScope scope, params Value[] arguments)
     {
         var result = Value.Unknown;
         foreach (var argument in call.Arguments.Where(argument => !IsExpressionTree(argument)))
         {
             var values = argument.Value is Instance { Elements: { } elements } ? elements.Select(e => e.Value) : [argument.Value];
-            foreach (var function in values.Where(Call.IsFunction).ToList())
+            foreach (var function in values.Where(EvaluatedCall.IsFunction).ToList())
             {
                 result = scope.Invoke(function, arguments);
             }
         }
 
-        return result is Aborted ? Value.Unknown : result;
+        return result is AbortedResult ? Value.Unknown : result;
     }
 
     /// <summary>Returns an object that records the call that created it, or an unknown value if that is not needed.</summary>
-    public static Value CreateResult(Call call, ClosedType? type, CallScope scope)
+    public static Value CreateResult(EvaluatedCall call, ClosedType? type, CallScope scope)
     {
         if (
             type is { IsScalar: true } or { IsSource: true } or { IsSystem: true }
-            || (type is not null && scope.Graph.Services.CanInfer(type))
+            || (type is not null && scope.Graph.Services.CanInferValue(type))
         )
         {
             return Value.Unknown;
@@ -112,15 +116,15 @@ internal static class LibraryCalls
     }
 
     /// <summary>Evaluates a callback that configures a library. Its parameters record the call that received it.</summary>
-    public static void Configure(Call call, Function callback, CallScope scope)
+    public static void RunConfigurationCallback(EvaluatedCall call, Function callback, CallScope scope)
     {
         var types = callback
             .Method.Parameters.Select(parameter => scope.Types.Close(parameter.Type, (callback as Closure)?.Types))
             .ToList();
         var origin = call with { IsCallback = true };
         Value[] arguments = [.. types.Select((type, index) => CreateCallbackArgument(origin, type, index, scope))];
-        var isStartupCode = types.Exists(type => type is not null && HostBuilders.Contains(type.Name));
-        var inner = isStartupCode ? scope.AsCallback() : scope with { Edges = null };
+        var isStartupCode = types.Exists(type => type is not null && HostBuilderTypeNames.Contains(type.Name));
+        var inner = isStartupCode ? scope.WithCallbackMode() : scope with { Edges = null };
         if (isStartupCode || (types.Count < 2 && !types.Exists(type => type?.Name == nameof(IServiceProvider))))
         {
             inner.Invoke(callback, arguments);
@@ -132,14 +136,14 @@ internal static class LibraryCalls
         }
     }
 
-    private static Value CreateCallbackArgument(Call origin, ClosedType? type, int index, CallScope scope)
+    private static Value CreateCallbackArgument(EvaluatedCall origin, ClosedType? type, int index, CallScope scope)
     {
         var value = CreateResult(origin with { Name = $"{origin.Name}#{index}" }, type, scope);
         (value as Instance)?.Origin = origin;
         return value;
     }
 
-    private static Value Read(Call call, CallScope scope)
+    private static Value EvaluateRead(EvaluatedCall call, CallScope scope)
     {
         if (call.Receiver is not Instance instance)
         {
@@ -158,7 +162,7 @@ internal static class LibraryCalls
             return section.GetChild(call.Name);
         }
 
-        if (!scope.IsStartup || instance.IsPlaceholder || call.Name == Call.Indexer)
+        if (!scope.IsStartup || instance.IsPlaceholder || call.Name == EvaluatedCall.IndexerName)
         {
             return Value.Unknown;
         }
@@ -170,7 +174,7 @@ internal static class LibraryCalls
     /// <summary>
     /// Returns the name of a static member of a library type, such as a scheme name that a missing package declares.
     /// </summary>
-    private static EnumMember? ReadUnresolvedConstant(Call call) =>
+    private static EnumMember? ReadUnresolvedConstant(EvaluatedCall call) =>
         call
             is {
                 IsBound: false,
@@ -182,41 +186,45 @@ internal static class LibraryCalls
             ? new(owner.Identifier.ValueText)
             : null;
 
-    private static Value Write(Call call, CallScope scope)
+    private static Value EvaluateWrite(EvaluatedCall call, CallScope scope)
     {
         if (call.Receiver is Instance instance)
         {
-            var key = call.Name == Call.Indexer ? $"[{Operators.GetText(call[0])}]" : call.Name;
-            Heap.Write(instance, key, call, scope);
+            var key = call.Name == EvaluatedCall.IndexerName ? $"[{ValueOperators.FormatConstant(call[0])}]" : call.Name;
+            AbstractHeap.Write(instance, key, call, scope);
         }
 
         return Value.Unknown;
     }
 
-    private static Value Subscribe(Call call, CallScope scope)
+    private static Value EvaluateSubscription(EvaluatedCall call, CallScope scope)
     {
         scope.Graph.Dispatcher.Delegates.Add(call.Name, call[0]);
         var background = scope with { Mode = CallMode.Background, StartupCondition = null };
         var isWorker = scope.Node.Context?.This is Instance { IsWorker: true };
-        (isWorker ? background : background.LimitTo(Need.Unknown, "it runs only when an event is raised")).Invoke(call[0]);
+        (
+            isWorker
+                ? background
+                : background.WithMaxStrength(CallDependencyStrength.Unknown, "it runs only when an event is raised")
+        ).Invoke(call[0]);
         return Value.Unknown;
     }
 
-    private static Instance Construct(Call call, CallScope scope)
+    private static Instance EvaluateConstruction(EvaluatedCall call, CallScope scope)
     {
         var instance = scope.Allocate(call, call.ResultType, isExact: true);
         instance.Origin = call;
         if (!scope.IsStartup)
         {
-            InvokeCallbacks(call, scope.AsCallback());
+            InvokeCallbacks(call, scope.WithCallbackMode());
         }
 
         return instance;
     }
 
-    private static Value CallMethod(Call call, CallScope scope)
+    private static Value EvaluateMethodCall(EvaluatedCall call, CallScope scope)
     {
-        foreach (var instance in call.Values.OfType<Instance>())
+        foreach (var instance in call.ArgumentValues.OfType<Instance>())
         {
             instance.HasEscaped |= call.DeclaringType is not { IsSystem: true };
         }
@@ -228,12 +236,17 @@ internal static class LibraryCalls
 
         if (
             scope.IsStartup
-            && (IsSetupName(call.Name) || (call.Previous is not null && !call.IsBound && !TaskIntrinsics.IsAwaited(call.Syntax)))
+            && (
+                IsSetupMethodName(call.Name)
+                || (call.PreviousInChain is not null && !call.IsBound && !TaskIntrinsics.IsAwaited(call.Syntax))
+            )
         )
         {
-            foreach (var callback in call.Values.OfType<Function>().Where(function => IsConfigurationCallback(call, function)))
+            foreach (
+                var callback in call.ArgumentValues.OfType<Function>().Where(function => IsConfigurationCallback(call, function))
+            )
             {
-                Configure(call, callback, scope);
+                RunConfigurationCallback(call, callback, scope);
             }
 
             return CreateResult(call, call.ResultType, scope);
@@ -244,13 +257,13 @@ internal static class LibraryCalls
             UnresolvedCalls.Record(call, scope);
         }
 
-        InvokeCallbacks(call, scope.AsCallback());
+        InvokeCallbacks(call, scope.WithCallbackMode());
         return FindReturnedArgument(call)
             ?? FindConvertedObject(call, scope)
             ?? (scope.IsStartup ? CreateResult(call, call.ResultType, scope) : Value.Unknown);
     }
 
-    private static Instance Clone(Instance original, Call call, CallScope scope)
+    private static Instance Clone(Instance original, EvaluatedCall call, CallScope scope)
     {
         var copy = scope.Allocate(call, original.Type, original.IsExact);
         copy.Section = original.Section;
@@ -265,13 +278,13 @@ internal static class LibraryCalls
     /// <summary>
     /// Returns a placeholder for the source type argument of an unbound call, such as a mapper or deserializer.
     /// </summary>
-    private static Instance? FindConvertedObject(Call call, CallScope scope) =>
+    private static Instance? FindConvertedObject(EvaluatedCall call, CallScope scope) =>
         call is { IsBound: false, TypeArguments: [.., { IsSource: true } type], Callback: null }
             ? scope.Types.GetPlaceholder(type, isExact: false)
             : null;
 
     /// <summary>Returns the argument of a guard method, which has the signature <c>T Method&lt;T&gt;(T value)</c>.</summary>
-    private static Value? FindReturnedArgument(Call call)
+    private static Value? FindReturnedArgument(EvaluatedCall call)
     {
         if (
             call.Method?.OriginalDefinition
@@ -292,7 +305,7 @@ internal static class LibraryCalls
     }
 
     /// <summary>Returns true if the callback configures a library, or false if it handles requests.</summary>
-    private static bool IsConfigurationCallback(Call call, Function callback)
+    private static bool IsConfigurationCallback(EvaluatedCall call, Function callback)
     {
         var method = callback.Method;
         if (method.IsAsync || method.Parameters.IsEmpty)

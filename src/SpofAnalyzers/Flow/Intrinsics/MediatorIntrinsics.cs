@@ -4,15 +4,15 @@ namespace SpofAnalyzers.Flow;
 internal sealed class MediatorIntrinsics : IIntrinsic
 {
     private const string UnknownMessageReason = "the message type is known only at run time";
-    private const string Validator = "AbstractValidator";
+    private const string ValidatorBaseTypeName = "AbstractValidator";
 
     private readonly Dictionary<string, bool> _isMentioned = new(StringComparer.Ordinal);
-    private CallNode? _anyRequest;
+    private CallNode? _allRequestHandlersNode;
 
     /// <summary>
     /// Runs the handlers of a notification added to a collection, assuming that saving its entity publishes it.
     /// </summary>
-    public static void RaiseDomainEvent(Argument argument, CallScope scope)
+    public static void RaiseDomainEvent(EvaluatedArgument argument, CallScope scope)
     {
         if (argument.Value is Instance { Type.IsSource: true, IsExact: true } message)
         {
@@ -26,7 +26,7 @@ internal sealed class MediatorIntrinsics : IIntrinsic
         }
     }
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call is not { Kind: CallKind.Method, ReceiverType: { } receiver, Arguments: [var first, ..] })
         {
@@ -35,16 +35,18 @@ internal sealed class MediatorIntrinsics : IIntrinsic
 
         if (
             call.Name.StartsWith("Validate", StringComparison.Ordinal)
-            && (receiver.FindLibraryType("IValidator") ?? receiver.FindLibraryType(Validator)) is { } validator
+            && (receiver.FindLibraryType("IValidator") ?? receiver.FindLibraryType(ValidatorBaseTypeName)) is { } validator
         )
         {
-            return Validate(validator, call, scope);
+            return EvaluateValidation(validator, call, scope);
         }
 
         var mediator = scope.Graph.Dependencies.Models.Mediators.FirstOrDefault(model => model.Dispatchers.Any(receiver.HasName));
         return mediator is null
             ? null
-            : scope.ForEach(first.Value, (message, inner) => Send(message, first.Type, call, mediator, inner));
+            : scope.EvaluateForEachAlternative(first.Value, (message, inner) =>
+                DispatchMessage(message, first.Type, call, mediator, inner)
+            );
     }
 
     private static IEnumerable<ClosedType> FindHandlers(string[] contracts, ClosedType message, TypeTable types) =>
@@ -57,44 +59,50 @@ internal sealed class MediatorIntrinsics : IIntrinsic
 
     private static Value RunHandler(ClosedType handler, MediatorModel mediator, Value message, CallScope scope)
     {
-        var instance = scope.Graph.Services.Activate(handler, scope.AsCallback());
+        var instance = scope.Graph.Services.Activate(handler, scope.WithCallbackMode());
         var messageType = (message as Instance)?.Type;
         var results =
             from name in mediator.HandlerMethods
             from method in MemberLookup.FindByName(handler, name)
             where
                 method.Method.Parameters is [var first, ..]
-                && Accepts(scope.Types.Close(first.Type, method.Owner.Bindings), messageType)
-            select new Option(
+                && CanAcceptMessage(scope.Types.Close(first.Type, method.Owner.Bindings), messageType)
+            select new GuardedValue(
                 scope.CallMethod(instance, method, (parameter, _) => parameter.Ordinal == 0 ? message : Value.NextStep),
                 Condition.True
             );
         return Union.Create([.. results]);
     }
 
-    private static bool Accepts(ClosedType? parameter, ClosedType? message) =>
+    private static bool CanAcceptMessage(ClosedType? parameter, ClosedType? message) =>
         parameter is null || message is null || message.IsSubtypeOf(parameter) || !parameter.IsSource;
 
     /// <summary>Evaluates a validation by constructing the validator, whose rules are lambdas in its constructor.</summary>
-    private static Value Validate(ClosedType validator, Call call, CallScope scope)
+    private static Value EvaluateValidation(ClosedType validator, EvaluatedCall call, CallScope scope)
     {
         var classes = call.Receiver is Instance { Type: { IsSource: true, IsConcrete: true } own }
             ? [own]
             : Enumerable.Empty<ClosedType>();
         if (!classes.Any() && validator.Arguments is [{ IsSource: true } validated])
         {
-            classes = scope.Types.GetHandlers(Validator, validated);
+            classes = scope.Types.GetHandlers(ValidatorBaseTypeName, validated);
         }
 
         foreach (var type in classes.ToList())
         {
-            scope.Graph.Services.Activate(type, scope.AsCallback());
+            scope.Graph.Services.Activate(type, scope.WithCallbackMode());
         }
 
         return Value.Unknown;
     }
 
-    private Value Send(Value message, ClosedType? staticType, Call call, MediatorModel mediator, CallScope scope)
+    private Value DispatchMessage(
+        Value message,
+        ClosedType? staticType,
+        EvaluatedCall call,
+        MediatorModel mediator,
+        CallScope scope
+    )
     {
         var type = (message as Instance)?.Type ?? staticType;
         if (type is not { IsSource: true })
@@ -102,9 +110,9 @@ internal sealed class MediatorIntrinsics : IIntrinsic
             if (!call.Name.StartsWith("Publish", StringComparison.Ordinal))
             {
                 scope
-                    .LimitTo(Need.Unknown, UnknownMessageReason)
-                    .AsCallback()
-                    .AddEdge(_anyRequest ??= CreateAnyRequest(mediator, call, scope.Graph));
+                    .WithMaxStrength(CallDependencyStrength.Unknown, UnknownMessageReason)
+                    .WithCallbackMode()
+                    .AddEdge(_allRequestHandlersNode ??= CreateAllRequestHandlersNode(mediator, call, scope.Graph));
             }
 
             return Value.Unknown;
@@ -112,7 +120,7 @@ internal sealed class MediatorIntrinsics : IIntrinsic
 
         if (type.IsConcrete)
         {
-            return SendExact(
+            return DispatchMessageOfExactType(
                 message is Instance { IsExact: true } ? message : scope.Types.GetPlaceholder(type, isExact: true),
                 mediator,
                 scope
@@ -121,22 +129,22 @@ internal sealed class MediatorIntrinsics : IIntrinsic
 
         foreach (var subclass in scope.Types.GetImplementations(type))
         {
-            SendExact(
+            DispatchMessageOfExactType(
                 scope.Types.GetPlaceholder(subclass, isExact: true),
                 mediator,
-                scope.LimitTo(Need.Unknown, UnknownMessageReason)
+                scope.WithMaxStrength(CallDependencyStrength.Unknown, UnknownMessageReason)
             );
         }
 
         return Value.Unknown;
     }
 
-    private Value SendExact(Value message, MediatorModel mediator, CallScope scope)
+    private Value DispatchMessageOfExactType(Value message, MediatorModel mediator, CallScope scope)
     {
         var type = ((Instance)message).Type!;
         foreach (var handler in FindHandlers(mediator.NotificationHandlers, type, scope.Types).ToList())
         {
-            RunHandler(handler, mediator, message, scope.AsCallback());
+            RunHandler(handler, mediator, message, scope.WithCallbackMode());
         }
 
         if (FindHandlers(mediator.Handlers, type, scope.Types).FirstOrDefault() is not { } requestHandler)
@@ -147,27 +155,27 @@ internal sealed class MediatorIntrinsics : IIntrinsic
         var behaviors = mediator.Behaviors.SelectMany(contract =>
             scope.Types.GetHandlers(MemberGroup.RemoveQualifier(contract), type)
         );
-        foreach (var behavior in behaviors.Where(behavior => IsRegistered(behavior, scope.Graph.Program)).ToList())
+        foreach (var behavior in behaviors.Where(behavior => IsBehaviorRegistered(behavior, scope.Graph.Program)).ToList())
         {
-            RunHandler(behavior, mediator, message, scope.AsCallback() with { IsFilter = true });
+            RunHandler(behavior, mediator, message, scope.WithCallbackMode() with { IsFilter = true });
         }
 
         return RunHandler(requestHandler, mediator, message, scope);
     }
 
     /// <summary>Returns true if code outside the pipeline behavior references it, which is required to register it.</summary>
-    private bool IsRegistered(ClosedType behavior, SourceProgram program) =>
+    private bool IsBehaviorRegistered(ClosedType behavior, SourceProgram program) =>
         _isMentioned.GetOrAdd(behavior.Name, name =>
             program
-                .Trees.SelectMany(tree => NameMentions.MentionsOfName(name, tree, program.CancellationToken))
+                .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(name, tree, program.CancellationToken))
                 .Any(mention => mention.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText != name)
         );
 
-    private static CallNode CreateAnyRequest(MediatorModel mediator, Call call, CallGraph graph)
+    private static CallNode CreateAllRequestHandlersNode(MediatorModel mediator, EvaluatedCall call, CallGraph graph)
     {
         var scope = graph.CreateScope(call.Syntax);
         var handlers = mediator
-            .Handlers.SelectMany(contract => graph.Types.GetClassesBelow(MemberGroup.RemoveQualifier(contract)))
+            .Handlers.SelectMany(contract => graph.Types.GetSubclasses(MemberGroup.RemoveQualifier(contract)))
             .ToList();
         graph.Defer(() => handlers.ForEach(handler => RunHandler(handler, mediator, Value.Unknown, scope)));
         return scope.Node;

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Models common reflection: scanning assemblies, constructing generic types and invoking methods.</summary>
 internal sealed class ReflectionIntrinsics : IIntrinsic
 {
-    public Value? Evaluate(Call call, CallScope scope) =>
+    public Value? Evaluate(EvaluatedCall call, CallScope scope) =>
         call.Receiver switch
         {
             TypeValue type => EvaluateOnType(type.Type, call, scope),
@@ -14,7 +14,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             _ => EvaluateOnUnknown(call, scope),
         };
 
-    private static Value GetRuntimeType(Call call) =>
+    private static Value GetRuntimeType(EvaluatedCall call) =>
         call.Receiver switch
         {
             Instance { IsExact: true, Type: { } type } => new TypeValue(type),
@@ -22,7 +22,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             _ => Value.Unknown,
         };
 
-    private static Value? EvaluateOnUnknown(Call call, CallScope scope) =>
+    private static Value? EvaluateOnUnknown(EvaluatedCall call, CallScope scope) =>
         (call.DeclaringType?.Name, call.Name) switch
         {
             ("Assembly", "GetExecutingAssembly") => new AssemblyValue(scope.Node.Context?.Body.Model.Compilation.AssemblyName),
@@ -37,30 +37,30 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             _ => null,
         };
 
-    private static Value CreateInstance(Call call, CallScope scope)
+    private static Value CreateInstance(EvaluatedCall call, CallScope scope)
     {
         var arguments = call
-            .Values.Skip(1)
+            .ArgumentValues.Skip(1)
             .OfType<Instance>()
             .SelectMany(array => array.Elements ?? [])
             .Select(element => element.Value);
         var types = call.TypeArguments is [var written] ? new TypeValue(written) : call[0];
-        return scope.ForEach(types, (option, inner) =>
+        return scope.EvaluateForEachAlternative(types, (option, inner) =>
         {
             if (option is not TypeValue { Type: { IsSource: true, IsConcrete: true } type })
             {
                 return Value.Unknown;
             }
 
-            var construction = new Call(CallKind.Construction, type.Name, call.Syntax)
+            var construction = new EvaluatedCall(CallKind.Construction, type.Name, call.Syntax)
             {
-                Arguments = Call.CreateArguments(arguments),
+                Arguments = EvaluatedCall.CreateArguments(arguments),
             };
-            return scope.Graph.Dispatcher.Construct(construction, type, inner);
+            return scope.Graph.Dispatcher.ConstructInstance(construction, type, inner);
         });
     }
 
-    private static Value? EvaluateOnAssembly(AssemblyValue assembly, Call call, CallScope scope)
+    private static Value? EvaluateOnAssembly(AssemblyValue assembly, EvaluatedCall call, CallScope scope)
     {
         if (call.Name is "GetName" or "Name" && assembly.Name is not null)
         {
@@ -78,7 +78,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         return types.Count == 0 ? Value.Unknown : Instance.CreateSequence(types.Select(type => new TypeValue(type)));
     }
 
-    private static Value? EvaluateOnType(ClosedType type, Call call, CallScope scope)
+    private static Value? EvaluateOnType(ClosedType type, EvaluatedCall call, CallScope scope)
     {
         if (type.IsParameter)
         {
@@ -99,8 +99,8 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             "GetGenericArguments" or "GenericTypeArguments" => ToSequence(type.Arguments),
             "GetGenericTypeDefinition" => new TypeValue(scope.Types.Close(symbol, null) ?? type),
             "MakeGenericType" => new TypeValue(scope.Types.Construct(type, GetTypeArguments(call, scope))),
-            "IsAssignableFrom" => Operators
-                .Distribute(call[0], other => TestSubtype((other as TypeValue)?.Type, type))
+            "IsAssignableFrom" => ValueOperators
+                .TestEachAlternative(call[0], other => TestSubtype((other as TypeValue)?.Type, type))
                 .Simplify(),
             "IsAssignableTo" => TestSubtype(type, (call[0] as TypeValue)?.Type).Simplify(),
             "IsSubclassOf" => call[0] == call.Receiver ? Value.False : TestSubtype(type, (call[0] as TypeValue)?.Type).Simplify(),
@@ -109,7 +109,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             "GetMethods" when type.IsSource => Instance.CreateSequence(
                 GetMethodNames(type).Select(name => new MethodValue(type, name))
             ),
-            _ => GetFlag(type, call.Name) is { } flag ? Value.FromBoolean(flag) : null,
+            _ => EvaluateBooleanProperty(type, call.Name) is { } flag ? Value.FromBoolean(flag) : null,
         };
     }
 
@@ -117,7 +117,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
     private static bool IsInterface(ClosedType type) =>
         type.IsInterface || (type.IsMissing && type.Name is ['I', >= 'A' and <= 'Z', ..]);
 
-    private static bool? GetFlag(ClosedType type, string name) =>
+    private static bool? EvaluateBooleanProperty(ClosedType type, string name) =>
         name switch
         {
             "IsInterface" => IsInterface(type),
@@ -152,19 +152,19 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             ? new TypeValue(found)
             : Value.Null;
 
-    private static IEnumerable<ClosedType> GetTypeArguments(Call call, CallScope scope) =>
+    private static IEnumerable<ClosedType> GetTypeArguments(EvaluatedCall call, CallScope scope) =>
         call
-            .Values.SelectMany(value => CollectionIntrinsics.GetElements(value, scope))
+            .ArgumentValues.SelectMany(value => CollectionIntrinsics.GetElements(value, scope))
             .Select(element =>
                 (element.Value as TypeValue)?.Type ?? scope.Types.Close(scope.Graph.Program.UnknownTypeParameter, null)!
             );
 
-    private static Test TestSubtype(ClosedType? type, ClosedType? other) =>
+    private static SymbolicBoolean TestSubtype(ClosedType? type, ClosedType? other) =>
         type is null || other is null or { IsParameter: true }
-            ? Test.Undecided
-            : Test.From(Value.FromBoolean(Operators.IsSubtype(type, other)));
+            ? SymbolicBoolean.Undecided
+            : SymbolicBoolean.From(Value.FromBoolean(ValueOperators.IsSubtype(type, other)));
 
-    private static Value FindAttributes(ClosedType type, Call call, CallScope scope)
+    private static Value FindAttributes(ClosedType type, EvaluatedCall call, CallScope scope)
     {
         if (call.GetNamedTypes().FirstOrDefault() is not { } wanted || !type.IsSource)
         {
@@ -184,30 +184,32 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         };
     }
 
-    private static Value? EvaluateOnMethod(MethodValue method, Call call, CallScope scope) =>
+    private static Value? EvaluateOnMethod(MethodValue method, EvaluatedCall call, CallScope scope) =>
         call.Name switch
         {
             "Name" => new Constant(method.Name),
             "MakeGenericMethod" => method with { TypeArguments = new(GetTypeArguments(call, scope)) },
-            "Invoke" => Invoke(method, call, scope),
+            "Invoke" => EvaluateMethodInvoke(method, call, scope),
             _ => null,
         };
 
-    private static Value Invoke(MethodValue method, Call call, CallScope scope)
+    private static Value EvaluateMethodInvoke(MethodValue method, EvaluatedCall call, CallScope scope)
     {
-        var target = new Call(CallKind.Method, method.Name, call.Syntax)
+        var target = new EvaluatedCall(CallKind.Method, method.Name, call.Syntax)
         {
             Receiver = call[0],
             ReceiverType = method.Owner,
             TypeArguments = [.. method.TypeArguments],
-            Arguments = Call.CreateArguments(
+            Arguments = EvaluatedCall.CreateArguments(
                 (call.Arguments.Last().Value as Instance)?.Elements?.Select(element => element.Value) ?? []
             ),
         };
         var declared = method.Owner is null ? null : MemberLookup.FindByName(method.Owner, method.Name).FirstOrDefault();
         if (declared is { Method.IsStatic: true })
         {
-            var arguments = declared.Method.IsExtensionMethod ? Call.CreateArguments(target.Values.Skip(1)) : target.Arguments;
+            var arguments = declared.Method.IsExtensionMethod
+                ? EvaluatedCall.CreateArguments(target.ArgumentValues.Skip(1))
+                : target.Arguments;
             var receiver = declared.Method.IsExtensionMethod ? target[0] : null;
             target = target with
             {
@@ -219,8 +221,11 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         }
         else if (call[0] is not Instance && method.Owner is null)
         {
-            var uncertain = scope.LimitTo(Need.Unknown, "a method with this name may be called through reflection");
-            scope.Graph.Dispatcher.Delegates.CallAllNamed(target, matchesArguments: false, uncertain);
+            var uncertain = scope.WithMaxStrength(
+                CallDependencyStrength.Unknown,
+                "a method with this name may be called through reflection"
+            );
+            scope.Graph.Dispatcher.Delegates.CallAllMethodsWithName(target, matchesArguments: false, uncertain);
             return Value.Unknown;
         }
 

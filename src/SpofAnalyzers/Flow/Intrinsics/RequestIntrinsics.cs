@@ -1,7 +1,7 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>Specifies how code compares a property of the request with a string.</summary>
-internal enum RequestTest
+internal enum RequestComparison
 {
     Equal,
     StartsWith,
@@ -12,13 +12,13 @@ internal enum RequestTest
 internal sealed record RequestProperty(bool IsPath) : Value
 {
     /// <summary>Reads the key of a <see cref="VariableKind.Request"/> variable.</summary>
-    public static (bool IsPath, RequestTest Test, string Text) Parse(ConditionVariable variable) =>
-        (variable.Key[0] == 'P', (RequestTest)(variable.Key[1] - '0'), variable.Key.Substring(2));
+    public static (bool IsPath, RequestComparison Test, string Text) Parse(ConditionVariable variable) =>
+        (variable.Key[0] == 'P', (RequestComparison)(variable.Key[1] - '0'), variable.Key.Substring(2));
 
     /// <summary>Returns a symbolic test that is later evaluated separately for each route.</summary>
-    public Test Test(RequestTest test, string text) =>
-        Flow.Test.From(
-            Condition.Test(
+    public SymbolicBoolean CreateTest(RequestComparison test, string text) =>
+        Flow.SymbolicBoolean.From(
+            Condition.CreateEqualityTest(
                 new(VariableKind.Request, $"{(IsPath ? 'P' : 'M')}{(int)test}{text}", "only some requests reach this code")
             )
         );
@@ -27,7 +27,7 @@ internal sealed record RequestProperty(bool IsPath) : Value
 /// <summary>Models the tests of the request's path and HTTP method with which middleware selects routes.</summary>
 internal sealed class RequestIntrinsics : IIntrinsic
 {
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         var owner = (call.DeclaringType ?? call.ReceiverType)?.Name;
         return (call.Receiver, call.Name) switch
@@ -37,16 +37,16 @@ internal sealed class RequestIntrinsics : IIntrinsic
             ),
             (RequestProperty property, "Value" or "ToString" or "ToLower" or "ToLowerInvariant" or "ToUpperInvariant") =>
                 property,
-            (RequestProperty property, "StartsWith") when call[0].AsString is { } text => property.Test(
-                RequestTest.StartsWith,
+            (RequestProperty property, "StartsWith") when call[0].AsString is { } text => property.CreateTest(
+                RequestComparison.StartsWith,
                 text
             ),
-            (RequestProperty property, "StartsWithSegments") when call[0].AsString is { } text => property.Test(
-                RequestTest.StartsWithSegments,
+            (RequestProperty property, "StartsWithSegments") when call[0].AsString is { } text => property.CreateTest(
+                RequestComparison.StartsWithSegments,
                 text
             ),
-            (null, ['I', 's', ..]) when owner == "HttpMethods" && call[0] is RequestProperty method => method.Test(
-                RequestTest.Equal,
+            (null, ['I', 's', ..]) when owner == "HttpMethods" && call[0] is RequestProperty method => method.CreateTest(
+                RequestComparison.Equal,
                 call.Name.Substring(2)
             ),
             (null, _) when call.Kind == CallKind.Get && owner is "HttpMethods" or "HttpMethod" => new Constant(

@@ -3,10 +3,10 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Models libraries that run a callback and return its result: Polly and caches.</summary>
 internal sealed class ResilienceIntrinsics : IIntrinsic
 {
-    private static readonly Marker FallbackPolicy = new(nameof(FallbackPolicy));
+    private static readonly MarkerValue FallbackPolicy = new(nameof(FallbackPolicy));
 
     /// <summary>Invokes a cache's factory. In FusionCache 2.9.0, only fail-safe returns a stale entry if it fails.</summary>
-    public static Value InvokeFactory(Call call, CallScope scope)
+    public static Value InvokeCacheFactory(EvaluatedCall call, CallScope scope)
     {
         var program = scope.Graph.Program;
         var isFailSafe =
@@ -16,14 +16,16 @@ internal sealed class ResilienceIntrinsics : IIntrinsic
                 .SelectMany(invocation => invocation.ArgumentList.Arguments.Take(1), (_, argument) => argument.Expression)
                 .Concat(program.GetAssignments("IsFailSafeEnabled").Select(assignment => assignment.Right))
                 .Any(value => !value.IsKind(SyntaxKind.FalseLiteralExpression));
-        var inner = isFailSafe ? scope.LimitTo(Need.Unknown, "the cache returns a stale value if it has one") : scope;
-        var result = LibraryCalls.InvokeCallbacks(call, inner.AsCallback());
+        var inner = isFailSafe
+            ? scope.WithMaxStrength(CallDependencyStrength.Unknown, "the cache returns a stale value if it has one")
+            : scope;
+        var result = LibraryCalls.InvokeCallbacks(call, inner.WithCallbackMode());
 
         // A cached value can come from another caller.
-        return result is Constant or EnumMember or Test ? Value.Unknown : result;
+        return result is Constant or EnumMember or SymbolicBoolean ? Value.Unknown : result;
     }
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind != CallKind.Method)
         {
@@ -32,31 +34,31 @@ internal sealed class ResilienceIntrinsics : IIntrinsic
 
         if (call.Callback is not null && call.Name.StartsWith("Execute", StringComparison.Ordinal))
         {
-            var inner = MayHandleFailure(call, scope)
-                ? scope.LimitTo(Need.Unknown, "a Polly fallback may handle the failure")
+            var inner = CanHandleFailure(call, scope)
+                ? scope.WithMaxStrength(CallDependencyStrength.Unknown, "a Polly fallback may handle the failure")
                 : scope;
-            return LibraryCalls.InvokeCallbacks(call, inner.AsCallback());
+            return LibraryCalls.InvokeCallbacks(call, inner.WithCallbackMode());
         }
 
         if (call.Callback is not null && call.Name.StartsWith("GetOr", StringComparison.Ordinal))
         {
-            return InvokeFactory(call, scope);
+            return InvokeCacheFactory(call, scope);
         }
 
         if (call.Name is "Fallback" or "FallbackAsync" or "AddFallback")
         {
-            LibraryCalls.InvokeCallbacks(call, scope.When(Condition.AfterFailure).AsCallback());
+            LibraryCalls.InvokeCallbacks(call, scope.WithCondition(Condition.AfterFailure).WithCallbackMode());
             return FallbackPolicy;
         }
 
-        return call.Values.Prepend(call.Receiver).Any(ContainsFallback) ? FallbackPolicy : null;
+        return call.ArgumentValues.Prepend(call.Receiver).Any(ContainsFallback) ? FallbackPolicy : null;
     }
 
     private static bool ContainsFallback(Value? value) =>
         value == FallbackPolicy
         || (value is Instance { Elements: { } policies } && policies.Exists(policy => policy.Value == FallbackPolicy));
 
-    private static bool MayHandleFailure(Call call, CallScope scope) =>
+    private static bool CanHandleFailure(EvaluatedCall call, CallScope scope) =>
         call.Receiver == FallbackPolicy
         || call.Name is "ExecuteAndCapture" or "ExecuteAndCaptureAsync" or "ExecuteOutcomeAsync"
         || (call.ReceiverType?.Name == "ResiliencePipeline" && scope.Graph.Log.Find("AddFallback").Count > 0);

@@ -7,7 +7,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
     private const int LastErrorStatus = 599;
 
     /// <summary>Methods and classes of ASP.NET Core that create an error response.</summary>
-    private static readonly HashSet<string> ErrorResponses =
+    private static readonly HashSet<string> ErrorResponseNames =
     [
         "Problem",
         "ValidationProblem",
@@ -26,7 +26,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
     ];
 
     /// <summary>Factory methods of result libraries.</summary>
-    private static readonly HashSet<string> FailureFactories =
+    private static readonly HashSet<string> FailureFactoryNames =
     [
         "Fail",
         "Failure",
@@ -37,7 +37,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
         "Unexpected",
     ];
 
-    private static readonly HashSet<string> SuccessMembers = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> SuccessMemberNames = new(StringComparer.OrdinalIgnoreCase)
     {
         "Success",
         "IsSuccess",
@@ -48,9 +48,9 @@ internal sealed class ResultIntrinsics : IIntrinsic
         "IsValidResponse",
     };
 
-    private static readonly HashSet<string> FailureMembers = ["IsFailed", "IsFailure", "IsError", "HasErrors"];
+    private static readonly HashSet<string> FailureMemberNames = ["IsFailed", "IsFailure", "IsError", "HasErrors"];
 
-    private static readonly HashSet<string> ErrorStatuses =
+    private static readonly HashSet<string> ErrorStatusNames =
     [
         "InternalServerError",
         "BadGateway",
@@ -60,34 +60,34 @@ internal sealed class ResultIntrinsics : IIntrinsic
     ];
 
     /// <summary>Returns true for an error response, a failed result, or an object that contains the caught exception.</summary>
-    public static bool IsError(Value value) => IsError(value, InterpreterLimits.ObjectDepth);
+    public static bool IsError(Value value) => IsError(value, InterpreterLimits.MaxObjectDepth);
 
     /// <summary>Returns true if assigning a value to a member marks a response or result as failed.</summary>
     public static bool IsErrorMember(string name, Value value) =>
-        (value == Value.False && SuccessMembers.Contains(name) && name != "IsValid")
+        (value == Value.False && SuccessMemberNames.Contains(name) && name != "IsValid")
         || (name is "StatusCode" or "Status" && IsErrorStatus(value))
         || (name == "Result" && value is ErrorValue);
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Method && FindAbort(call) is { } outcome)
         {
-            return new Aborted(outcome);
+            return new AbortedResult(outcome);
         }
 
         if (call is { Kind: CallKind.Set, Name: "StatusCode", DeclaringType.Name: "HttpResponse" } && IsErrorStatus(call[0]))
         {
-            return new Aborted(new ErrorValue(IsCausedByOutage: false));
+            return new AbortedResult(new ErrorValue(IsCausedByOutage: false));
         }
 
-        if (call.Receiver is Thrown thrown && call.Kind == CallKind.Get)
+        if (call.Receiver is ThrownException thrown && call.Kind == CallKind.Get)
         {
-            return ExceptionTypes.ReadProperty(thrown, call.Name);
+            return OutageExceptions.ReadProperty(thrown, call.Name);
         }
 
-        if (call.Receiver is ErrorValue or Thrown)
+        if (call.Receiver is ErrorValue or ThrownException)
         {
-            return UseError(call, scope);
+            return EvaluateCallOnError(call, scope);
         }
 
         if (call.Kind is CallKind.Get or CallKind.Set || call.Name.EndsWith("Exception", StringComparison.Ordinal))
@@ -95,14 +95,14 @@ internal sealed class ResultIntrinsics : IIntrinsic
             return null;
         }
 
-        var isCaused = call.Values.Any(value => ContainsOutage(value, InterpreterLimits.ObjectDepth));
+        var isCaused = call.ArgumentValues.Any(value => ContainsOutage(value, InterpreterLimits.MaxObjectDepth));
         if (
             IsErrorResponse(call)
             || (
                 isCaused
                 && call.Callback is null
                 && call.Receiver is not Instance { Connection: not null }
-                && !ReturnsPlainAnswer(call)
+                && !HasVoidOrBooleanResult(call)
             )
         )
         {
@@ -115,7 +115,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
     private static bool IsError(Value value, int depth) =>
         value switch
         {
-            ErrorValue or Thrown or Faulted => true,
+            ErrorValue or ThrownException or FaultedResult => true,
             EnumMember => IsErrorStatus(value),
             Instance instance => depth > 0
                 && instance.Members.Any(member =>
@@ -129,22 +129,22 @@ internal sealed class ResultIntrinsics : IIntrinsic
         value switch
         {
             ErrorValue error => error.IsCausedByOutage,
-            Thrown thrown => thrown.IsCausedByOutage,
+            ThrownException thrown => thrown.IsCausedByOutage,
             Instance instance => depth > 0 && instance.Contents.Any(content => ContainsOutage(content, depth - 1)),
             _ => false,
         };
 
-    private static bool ReturnsPlainAnswer(Call call) =>
+    private static bool HasVoidOrBooleanResult(EvaluatedCall call) =>
         call.ResultType?.Symbol.SpecialType is SpecialType.System_Void or SpecialType.System_Boolean;
 
     private static bool IsErrorStatus(Value value) =>
         value is Constant { Content: >= FirstErrorStatus and <= LastErrorStatus }
-        || (value is EnumMember member && ErrorStatuses.Contains(member.Name));
+        || (value is EnumMember member && ErrorStatusNames.Contains(member.Name));
 
-    private static bool IsErrorResponse(Call call) =>
-        ErrorResponses.Contains(call.Name)
+    private static bool IsErrorResponse(EvaluatedCall call) =>
+        ErrorResponseNames.Contains(call.Name)
         || (
-            FailureFactories.Contains(call.Name)
+            FailureFactoryNames.Contains(call.Name)
             && call.ReceiverType?.Name is { } owner
             && (owner == "Error" || owner.EndsWith("Result", StringComparison.Ordinal))
         )
@@ -156,17 +156,18 @@ internal sealed class ResultIntrinsics : IIntrinsic
             && !call.Name.StartsWith("Produces", StringComparison.Ordinal)
         )
         || (
-            IsNavigation(call.Name)
-            && call.Values.Any(value => value.AsString?.EndsWith("Error", StringComparison.OrdinalIgnoreCase) == true)
+            IsViewOrRedirect(call.Name)
+            && call.ArgumentValues.Any(value => value.AsString?.EndsWith("Error", StringComparison.OrdinalIgnoreCase) == true)
         );
 
-    private static bool IsNavigation(string name) => name == "View" || name.StartsWith("Redirect", StringComparison.Ordinal);
+    private static bool IsViewOrRedirect(string name) => name == "View" || name.StartsWith("Redirect", StringComparison.Ordinal);
 
     /// <summary>Returns the exception or error with which the call aborts its caller, or null if the caller continues.</summary>
-    private static Value? FindAbort(Call call) =>
+    private static Value? FindAbort(EvaluatedCall call) =>
         call.Name switch
         {
-            "Throw" when call.Values.Prepend(call.Receiver).OfType<Thrown>().FirstOrDefault() is { } thrown => thrown,
+            "Throw" when call.ArgumentValues.Prepend(call.Receiver).OfType<ThrownException>().FirstOrDefault() is { } thrown =>
+                thrown,
             "ThrowIfNull" or "ThrowIfNullOrEmpty" or "ThrowIfNullOrWhiteSpace" when call[0] == Value.Null => CreateException(),
             "EnsureSuccessStatusCode" or "ThrowIfError" when call.Receiver is ErrorValue => CreateException(),
             "Throw" when call.ReceiverType?.Name == "ExceptionDispatchInfo" => CreateException(),
@@ -177,14 +178,14 @@ internal sealed class ResultIntrinsics : IIntrinsic
             _ => null,
         };
 
-    private static Thrown CreateException() => new(ValueList<ClosedType>.Empty, IsOutage: false);
+    private static ThrownException CreateException() => new(ValueList<ClosedType>.Empty, IsOutage: false);
 
-    private static Value UseError(Call call, CallScope scope)
+    private static Value EvaluateCallOnError(EvaluatedCall call, CallScope scope)
     {
-        LibraryCalls.InvokeCallbacks(call, scope.AsCallback());
-        if (SuccessMembers.Contains(call.Name) || FailureMembers.Contains(call.Name))
+        LibraryCalls.InvokeCallbacks(call, scope.WithCallbackMode());
+        if (SuccessMemberNames.Contains(call.Name) || FailureMemberNames.Contains(call.Name))
         {
-            return Value.FromBoolean(FailureMembers.Contains(call.Name));
+            return Value.FromBoolean(FailureMemberNames.Contains(call.Name));
         }
 
         if (call.Name == nameof(Exception.GetBaseException))
@@ -193,7 +194,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
         }
 
         var isCaused = ContainsOutage(call.Receiver!, depth: 0);
-        return ReturnsPlainAnswer(call) || call.Name.EndsWith("OrDefault", StringComparison.Ordinal)
+        return HasVoidOrBooleanResult(call) || call.Name.EndsWith("OrDefault", StringComparison.Ordinal)
             ? Value.Unknown
             : new ErrorValue(isCaused);
     }

@@ -6,20 +6,20 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Models strings, URIs and parsing. A converted or parsed setting is still tracked as that setting.</summary>
 internal sealed class TextIntrinsics : IIntrinsic
 {
-    private static readonly Regex FormatItem = new(@"\{(\d{1,2})[^{}]*\}");
+    private static readonly Regex FormatItemPattern = new(@"\{(\d{1,2})[^{}]*\}");
 
     /// <summary>Converts a value to a string part. A value with unknown text becomes a placeholder for its expression.</summary>
-    public static Value ToPart(Value value, SyntaxNode? syntax) =>
-        RemoveDefaults(value) switch
+    public static Value ToStringPart(Value value, SyntaxNode? syntax) =>
+        FoldDefaultsIntoSettings(value) switch
         {
             Union union when union.Options.All(option => option.Value is Constant or Setting or TextValue) => union,
             var part and (Constant or EnumMember or Setting or TextValue or ErrorValue or TextHole) => part,
-            Thrown thrown => new ErrorValue(thrown.IsCausedByOutage),
+            ThrownException thrown => new ErrorValue(thrown.IsCausedByOutage),
             _ => new TextHole(syntax),
         };
 
     /// <summary>Turns each alternative that applies only when a setting is missing into the fallback of that setting.</summary>
-    public static Value RemoveDefaults(Value value)
+    public static Value FoldDefaultsIntoSettings(Value value)
     {
         if (value is not Union union)
         {
@@ -38,18 +38,20 @@ internal sealed class TextIntrinsics : IIntrinsic
             )
         );
 
-        Value? FindFallback(Option option) =>
+        Value? FindFallback(GuardedValue option) =>
             union.Options.Where(other => IsDefaultFor(other, option)).ToList() is [_, ..] defaults
-                ? RemoveDefaults(Union.Create(defaults))
+                ? FoldDefaultsIntoSettings(Union.Create(defaults))
                 : null;
 
-        static bool IsDefaultFor(Option option, Option other) =>
-            other.Value is Setting setting && other.Value != option.Value && option.Condition.And(setting.Is("").Not()).IsFalse;
+        static bool IsDefaultFor(GuardedValue option, GuardedValue other) =>
+            other.Value is Setting setting
+            && other.Value != option.Value
+            && option.Condition.And(setting.CreateValueTest("").Not()).IsFalse;
     }
 
     public static Value Concat(IReadOnlyList<Value> values)
     {
-        var parts = values.Select(value => ToPart(value, null)).ToList();
+        var parts = values.Select(value => ToStringPart(value, null)).ToList();
         if (parts.Find(part => part is ErrorValue) is { } error)
         {
             return error;
@@ -59,34 +61,37 @@ internal sealed class TextIntrinsics : IIntrinsic
         var index = parts.FindIndex(part => part is Union);
         if (index < 0)
         {
-            return Join(parts);
+            return JoinParts(parts);
         }
 
-        return parts[index].Map(option => Join(parts.Select((part, position) => position == index ? option : part)));
+        return parts[index].Map(option => JoinParts(parts.Select((part, position) => position == index ? option : part)));
     }
 
     /// <summary>Returns a text with <c>{name}</c> for its unknown parts; null if no part is constant.</summary>
     public static string? ToTemplate(Value value) =>
-        RemoveDefaults(value) switch
+        FoldDefaultsIntoSettings(value) switch
         {
             Constant { Content: string text } => text,
-            TextValue text => string.Concat(text.Parts.Select(part => Operators.GetText(part) ?? GetHoleName(part))),
+            TextValue text => string.Concat(
+                text.Parts.Select(part => ValueOperators.FormatConstant(part) ?? FormatPlaceholder(part))
+            ),
             _ => null,
         };
 
     /// <summary>Formats a placeholder for an expression. Hides one with a literal that is not a configuration key.</summary>
-    public static string GetHoleName(SyntaxNode? syntax)
+    public static string FormatPlaceholder(SyntaxNode? syntax)
     {
         var isSafe = syntax
             ?.DescendantTokens()
             .Where(token => token.Parent is InterpolatedStringTextSyntax or LiteralExpressionSyntax)
             .All(text =>
-                text.Parent!.Parent?.Parent is BracketedArgumentListSyntax && text.ValueText.Split(':').All(PathText.IsName)
+                text.Parent!.Parent?.Parent is BracketedArgumentListSyntax
+                && text.ValueText.Split(':').All(UrlPathRedactor.IsReadableName)
             );
         return isSafe == true ? "{" + syntax + "}" : "{…}";
     }
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         var owner = (call.DeclaringType ?? call.ReceiverType)?.Name;
         if (call.Kind == CallKind.Construction)
@@ -110,18 +115,17 @@ internal sealed class TextIntrinsics : IIntrinsic
 
         if (call.Receiver is null or { IsUnknown: true })
         {
-            return EvaluateStatic(call, owner, scope);
+            return EvaluateStaticCall(call, owner, scope);
         }
 
         return call.Receiver switch
         {
             Constant { Content: string text } => EvaluateOnString(text, call),
-            Setting or TextValue when KeepsText(call.Name) => call.Receiver,
+            Setting or TextValue when IsTextPreservingMember(call.Name) => call.Receiver,
             Setting setting when call.Name == nameof(string.Split) => setting,
             EnumMember member when call.Name == nameof(ToString) => new Constant(member.Name),
-            Instance { Origin: { } origin, Type.Name: var type } when IsBuilderResult(type, call.Name) => Addresses.FindInObject(
-                call.Receiver
-            ) ?? origin[0],
+            Instance { Origin: { } origin, Type.Name: var type } when IsBuilderResult(type, call.Name) =>
+                AddressValues.FindInObject(call.Receiver) ?? origin[0],
             _ => null,
         };
     }
@@ -130,7 +134,7 @@ internal sealed class TextIntrinsics : IIntrinsic
         (type == nameof(UriBuilder) || type.EndsWith("ConnectionStringBuilder", StringComparison.Ordinal))
         && member is nameof(ToString) or nameof(Uri) or "ConnectionString";
 
-    private static bool KeepsText(string name) =>
+    private static bool IsTextPreservingMember(string name) =>
         name
             is nameof(ToString)
                 or "Trim"
@@ -143,20 +147,20 @@ internal sealed class TextIntrinsics : IIntrinsic
                 or "AbsoluteUri"
                 or "OriginalString";
 
-    private static string GetHoleName(Value part) =>
+    private static string FormatPlaceholder(Value part) =>
         part switch
         {
-            Setting { Key: var key } when key.Split(':').All(PathText.IsName) => "{" + key.Replace(':', '.') + "}",
-            _ => GetHoleName((part as TextHole)?.Syntax),
+            Setting { Key: var key } when key.Split(':').All(UrlPathRedactor.IsReadableName) => "{" + key.Replace(':', '.') + "}",
+            _ => FormatPlaceholder((part as TextHole)?.Syntax),
         };
 
-    private static Value Join(IEnumerable<Value> values)
+    private static Value JoinParts(IEnumerable<Value> values)
     {
         var parts = new List<Value>();
         var text = new StringBuilder();
         foreach (var part in values.SelectMany<Value, Value>(value => value is TextValue nested ? nested.Parts : [value]))
         {
-            if (Operators.GetText(part) is { } constant)
+            if (ValueOperators.FormatConstant(part) is { } constant)
             {
                 text.Append(constant);
                 continue;
@@ -171,7 +175,7 @@ internal sealed class TextIntrinsics : IIntrinsic
         {
             [] => new Constant(""),
             [Constant or Setting] => parts[0],
-            _ when parts.Count > InterpreterLimits.TextParts || parts.TrueForAll(part => part is TextHole) => Value.Unknown,
+            _ when parts.Count > InterpreterLimits.MaxStringParts || parts.TrueForAll(part => part is TextHole) => Value.Unknown,
             _ => new TextValue(new(parts)),
         };
 
@@ -179,16 +183,18 @@ internal sealed class TextIntrinsics : IIntrinsic
         {
             if (text.Length > 0)
             {
-                parts.Add(text.Length > InterpreterLimits.TextLength ? new TextHole(null) : new Constant(text.ToString()));
+                parts.Add(text.Length > InterpreterLimits.MaxStringLength ? new TextHole(null) : new Constant(text.ToString()));
                 text.Clear();
             }
         }
     }
 
-    private static Value EvaluateEquals(Call call)
+    private static Value EvaluateEquals(EvaluatedCall call)
     {
         var operands = (
-            call.Method?.IsStatic == true || call.Receiver is null ? call.Values : call.Values.Prepend(call.Receiver)
+            call.Method?.IsStatic == true || call.Receiver is null
+                ? call.ArgumentValues
+                : call.ArgumentValues.Prepend(call.Receiver)
         ).ToList();
         if (operands is not [var left, var right, ..])
         {
@@ -198,24 +204,30 @@ internal sealed class TextIntrinsics : IIntrinsic
         var ignoresCase = operands.Count > 2 && operands[2] is not EnumMember { Name: nameof(StringComparison.Ordinal) };
         return ignoresCase && left.AsString is { } first && right.AsString is { } second
             ? Value.FromBoolean(first.Equals(second, StringComparison.OrdinalIgnoreCase))
-            : Operators.TestEqual(left, right).Simplify();
+            : ValueOperators.TestEqual(left, right).Simplify();
     }
 
-    private static Value? EvaluateStatic(Call call, string? owner, CallScope scope) =>
+    private static Value? EvaluateStaticCall(EvaluatedCall call, string? owner, CallScope scope) =>
         (owner, call.Name) switch
         {
             (nameof(String), nameof(string.Empty)) => new Constant(""),
-            (nameof(String), "IsNullOrEmpty" or "IsNullOrWhiteSpace") => Operators.Distribute(call[0], TestEmpty).Simplify(),
-            (nameof(String), nameof(string.Concat)) => Concat([.. Flatten(call.Values)]),
-            (nameof(String), nameof(string.Format)) => Format([.. Flatten(call.Values).SkipWhile(value => value.IsUnknown)]),
-            (nameof(Boolean) or nameof(Enum) or nameof(Int32), "Parse") or (nameof(Convert), "ToBoolean" or "ToString") => Parse(
-                call
+            (nameof(String), "IsNullOrEmpty" or "IsNullOrWhiteSpace") => ValueOperators
+                .TestEachAlternative(call[0], TestEmpty)
+                .Simplify(),
+            (nameof(String), nameof(string.Concat)) => Concat([.. Flatten(call.ArgumentValues)]),
+            (nameof(String), nameof(string.Format)) => EvaluateFormat([
+                .. Flatten(call.ArgumentValues).SkipWhile(value => value.IsUnknown),
+            ]),
+            (nameof(Boolean) or nameof(Enum) or nameof(Int32), "Parse") or (nameof(Convert), "ToBoolean" or "ToString") =>
+                EvaluateParse(call),
+            (nameof(Boolean) or nameof(Enum), "TryParse") or (nameof(Uri), nameof(Uri.TryCreate)) => EvaluateTryParse(
+                call,
+                scope
             ),
-            (nameof(Boolean) or nameof(Enum), "TryParse") or (nameof(Uri), nameof(Uri.TryCreate)) => SetOutValue(call, scope),
             _ => null,
         };
 
-    private static Value Parse(Call call) =>
+    private static Value EvaluateParse(EvaluatedCall call) =>
         (call[0] is TypeValue ? call[1] : call[0]).Map(value =>
             value switch
             {
@@ -226,11 +238,11 @@ internal sealed class TextIntrinsics : IIntrinsic
             }
         );
 
-    private static Value SetOutValue(Call call, CallScope scope)
+    private static Value EvaluateTryParse(EvaluatedCall call, CallScope scope)
     {
-        var parsed = Parse(call);
+        var parsed = EvaluateParse(call);
         scope.Graph.Dispatcher.SetOutValue(call, parsed);
-        return parsed is Setting setting ? Test.From(setting.Is("")).Not() : Value.Unknown;
+        return parsed is Setting setting ? SymbolicBoolean.From(setting.CreateValueTest("")).Not() : Value.Unknown;
     }
 
     private static IEnumerable<Value> Flatten(IEnumerable<Value> values) =>
@@ -238,16 +250,18 @@ internal sealed class TextIntrinsics : IIntrinsic
             value is Instance { Elements: { } elements } ? elements.Select(element => element.Value) : [value]
         );
 
-    private static Test TestEmpty(Value value) =>
+    private static SymbolicBoolean TestEmpty(Value value) =>
         value switch
         {
-            Constant constant => Test.From(Value.FromBoolean(string.IsNullOrWhiteSpace(Operators.GetText(constant)))),
-            Setting setting => Test.From(setting.Is("")),
-            ErrorValue => Test.From(Value.False),
-            _ => Test.Undecided,
+            Constant constant => SymbolicBoolean.From(
+                Value.FromBoolean(string.IsNullOrWhiteSpace(ValueOperators.FormatConstant(constant)))
+            ),
+            Setting setting => SymbolicBoolean.From(setting.CreateValueTest("")),
+            ErrorValue => SymbolicBoolean.From(Value.False),
+            _ => SymbolicBoolean.Undecided,
         };
 
-    private static Value Format(List<Value> arguments)
+    private static Value EvaluateFormat(List<Value> arguments)
     {
         if (arguments is not [Constant { Content: string format }, ..])
         {
@@ -256,15 +270,15 @@ internal sealed class TextIntrinsics : IIntrinsic
 
         // Split returns the captured item numbers at the odd positions.
         return Concat([
-            .. FormatItem.Split(format).Select((piece, index) => index % 2 == 0 ? new Constant(piece) : GetItem(piece)),
+            .. FormatItemPattern.Split(format).Select((piece, index) => index % 2 == 0 ? new Constant(piece) : GetItem(piece)),
         ]);
 
         Value GetItem(string number) => arguments.ElementAtOrDefault(int.Parse(number, null) + 1) ?? Value.Unknown;
     }
 
-    private static Value? EvaluateOnString(string text, Call call)
+    private static Value? EvaluateOnString(string text, EvaluatedCall call)
     {
-        var argument = Operators.GetText(Flatten(call.Values).FirstOrDefault() ?? Value.Unknown);
+        var argument = ValueOperators.FormatConstant(Flatten(call.ArgumentValues).FirstOrDefault() ?? Value.Unknown);
         var comparison =
             call[1] is EnumMember { Name: var mode } && mode.EndsWith("IgnoreCase", StringComparison.Ordinal)
                 ? StringComparison.OrdinalIgnoreCase
@@ -280,10 +294,10 @@ internal sealed class TextIntrinsics : IIntrinsic
             ("EndsWith", not null) => text.EndsWith(argument, comparison),
             ("Contains", not null) => text.IndexOf(argument, comparison) >= 0,
             ("Replace", { Length: > 0 })
-                when Operators.GetText(call[1]) is { } replacement
+                when ValueOperators.FormatConstant(call[1]) is { } replacement
                     && replacement.Length <= argument.Length + text.Length
-                    && text.Length < InterpreterLimits.TextLength => text.Replace(argument, replacement),
-            _ => KeepsText(call.Name) ? text : null,
+                    && text.Length < InterpreterLimits.MaxStringLength => text.Replace(argument, replacement),
+            _ => IsTextPreservingMember(call.Name) ? text : null,
         };
         return result is null ? null : new Constant(result);
     }

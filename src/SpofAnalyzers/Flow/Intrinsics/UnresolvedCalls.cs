@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Records unbound calls that no model describes, so that their dependencies are unknown rather than absent.</summary>
 internal static class UnresolvedCalls
 {
-    public static void Record(Call call, CallScope scope)
+    public static void Record(EvaluatedCall call, CallScope scope)
     {
         if (
             call.Receiver is { IsUnknown: true }
@@ -11,21 +11,24 @@ internal static class UnresolvedCalls
             && (call.IsDynamic || TaskIntrinsics.IsAwaited(call.Syntax))
         )
         {
-            var uncertain = scope.LimitTo(Need.Unknown, "the type of the object could not be determined");
-            scope.Graph.Dispatcher.Delegates.CallAllNamed(call, matchesArguments: true, uncertain);
+            var uncertain = scope.WithMaxStrength(
+                CallDependencyStrength.Unknown,
+                "the type of the object could not be determined"
+            );
+            scope.Graph.Dispatcher.Delegates.CallAllMethodsWithName(call, matchesArguments: true, uncertain);
         }
         else if (call.ReceiverType is { IsSource: true } type && IsCompileError(call, type))
         {
             scope.AddUnresolvedCall($"the call of '{type.Name}.{call.Name}' could not be resolved");
         }
-        else if (FindMissingOwner(call, scope) is { } service && TaskIntrinsics.IsAwaited(call.Syntax))
+        else if (FindUnresolvedReceiverType(call, scope) is { } service && TaskIntrinsics.IsAwaited(call.Syntax))
         {
             scope.AddUnresolvedCall($"'{service.Name}.{call.Name}' belongs to a package that was not found and has no model");
         }
     }
 
     /// <summary>Returns the unresolved type or base type of a service, a new object or a static call; otherwise, null.</summary>
-    private static ClosedType? FindMissingOwner(Call call, CallScope scope)
+    private static ClosedType? FindUnresolvedReceiverType(EvaluatedCall call, CallScope scope)
     {
         if (
             call.Receiver is Instance { Type.IsSource: true, IsPinned: true } service
@@ -56,6 +59,6 @@ internal static class UnresolvedCalls
     /// Returns true for an asynchronous method that the source does not declare. A synchronous one is usually an extension
     /// method of a missing package, such as a mapper, or the output of a source generator.
     /// </summary>
-    private static bool IsCompileError(Call call, ClosedType type) =>
+    private static bool IsCompileError(EvaluatedCall call, ClosedType type) =>
         TaskIntrinsics.IsAwaited(call.Syntax) && !type.Supertypes.Any(supertype => supertype.IsMissing);
 }

@@ -20,45 +20,48 @@ internal static class Callbacks
     private static readonly string[] ConfiguringVerbs = ["Add", "TryAdd", "Configure", "PostConfigure"];
 
     /// <summary>Returns the innermost lambda around the operation that is stored and runs later, or null.</summary>
-    public static IAnonymousFunctionOperation? FindDeferred(
+    public static IAnonymousFunctionOperation? FindDeferredLambda(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
         operation
-            .Ancestors()
+            .GetAncestors()
             .OfType<IAnonymousFunctionOperation>()
-            .FirstOrDefault(l => !IsInline(l) && !IsCalledBeforeReturn(l, context, cancellationToken));
+            .FirstOrDefault(l => !IsRunInline(l) && !IsCalledBeforeReturn(l, context, cancellationToken));
 
     /// <summary>Returns the code that runs as one unit: the innermost lambda that does not run inline, or else the whole body.</summary>
     public static IOperation GetScope(IOperation operation) =>
-        operation.Ancestors().Prepend(operation).FirstOrDefault(o => o is IAnonymousFunctionOperation lambda && !IsInline(lambda))
-        ?? operation.Root();
+        operation
+            .GetAncestors()
+            .Prepend(operation)
+            .FirstOrDefault(o => o is IAnonymousFunctionOperation lambda && !IsRunInline(lambda))
+        ?? operation.GetRootOperation();
 
     /// <summary>Returns true inside a lambda that is started as a task which the code does not wait for.</summary>
-    public static bool IsDetached(IOperation operation) =>
+    public static bool IsInFireAndForgetTask(IOperation operation) =>
         operation
-            .Ancestors()
+            .GetAncestors()
             .OfType<IAnonymousFunctionOperation>()
-            .Select(l => l.ReceivingCall())
+            .Select(l => l.GetReceivingCall())
             .Any(call =>
                 call is { TargetMethod.ContainingType.Name: "Task" or "TaskFactory" or "ThreadPool" }
-                && call.User() is IExpressionStatementOperation or ISimpleAssignmentOperation
+                && call.GetParentSkippingConversions() is IExpressionStatementOperation or ISimpleAssignmentOperation
             );
 
     /// <summary>Returns true for a callback of the application lifetime, such as <c>ApplicationStarted.Register(…)</c>.</summary>
     public static bool IsLifetimeCallback(IAnonymousFunctionOperation lambda) =>
-        lambda.ReceivingCall() is { TargetMethod.Name: "Register", Instance: { } token }
-        && token.Core()
+        lambda.GetReceivingCall() is { TargetMethod.Name: "Register", Instance: { } token }
+        && token.UnwrapConversionsAndAwaits()
             is IPropertyReferenceOperation
             {
                 Property.Name: "ApplicationStarted" or "ApplicationStopping" or "ApplicationStopped"
             };
 
     /// <summary>Returns true for a lambda that creates or configures a service, or applies a changed configuration.</summary>
-    public static bool IsConfiguration(IAnonymousFunctionOperation lambda)
+    public static bool IsConfigurationCallback(IAnonymousFunctionOperation lambda)
     {
-        if (lambda.ReceivingCall() is not { TargetMethod: var method } call)
+        if (lambda.GetReceivingCall() is not { TargetMethod: var method } call)
         {
             return false;
         }
@@ -74,12 +77,12 @@ internal static class Callbacks
     }
 
     /// <summary>Returns true if a library runs the lambda where it is written: in a query, a collection, a task or a policy.</summary>
-    private static bool IsInline(IAnonymousFunctionOperation lambda)
+    private static bool IsRunInline(IAnonymousFunctionOperation lambda)
     {
         // Command-line parsers are matched by name, because their packages are often not restored.
         if (
             lambda.Syntax.Parent?.Parent?.Parent is InvocationExpressionSyntax parser
-            && TreeNames.NameOf(parser) is "WithParsed" or "WithParsedAsync" or "MapResult"
+            && SyntaxNameIndex.GetSimpleName(parser) is "WithParsed" or "WithParsedAsync" or "MapResult"
         )
         {
             return true;
@@ -87,8 +90,8 @@ internal static class Callbacks
 
         // IApplicationBuilder.Run adds a request handler.
         if (
-            lambda.ReceivingCall()?.TargetMethod is not { ContainingType: { } type } method
-            || method.Extends("IApplicationBuilder")
+            lambda.GetReceivingCall()?.TargetMethod is not { ContainingType: { } type } method
+            || method.IsExtensionOn("IApplicationBuilder")
         )
         {
             return false;
@@ -105,15 +108,15 @@ internal static class Callbacks
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        lambda.ReceivingCall() is { } call
-        && lambda.Ancestors().OfType<IArgumentOperation>().First().Parameter is { } callback
-        && SourceBodies.BodiesInCompilation(context).BodyOfMethod(call.TargetMethod, cancellationToken) is { } body
+        lambda.GetReceivingCall() is { } call
+        && lambda.GetAncestors().OfType<IArgumentOperation>().First().Parameter is { } callback
+        && SourceOperations.Get(context).GetMethodBody(call.TargetMethod, cancellationToken) is { } body
         && body.Descendants()
             .OfType<IParameterReferenceOperation>()
             .Where(p => p.Parameter.Name == callback.Name)
             .All(p =>
                 p.Parent is IInvocationOperation or IConditionalAccessOperation
                 && !p.IsInLoop()
-                && body.InThisFunction().Contains(p)
+                && body.GetOperationsInSameFunction().Contains(p)
             );
 }

@@ -6,7 +6,9 @@ namespace SpofAnalyzers.Flow;
 internal sealed class Callees
 {
     private readonly FactContext _context;
-    private readonly ConcurrentDictionary<ISymbol, INamedTypeSymbol?> _implementations = new(SymbolsAcross.Comparer!);
+    private readonly ConcurrentDictionary<ISymbol, INamedTypeSymbol?> _implementations = new(
+        CrossCompilationSymbolComparer.Instance!
+    );
 
     private Callees(FactContext context) => _context = context;
 
@@ -50,7 +52,7 @@ internal sealed class Callees
             target = type?.FindImplementationForInterfaceMember(method.ConstructedFrom) as IMethodSymbol;
         }
 
-        return target is null ? null : SourceBodies.BodiesInCompilation(_context).BodyOfMethod(target, cancellationToken);
+        return target is null ? null : SourceOperations.Get(_context).GetMethodBody(target, cancellationToken);
     }
 
     /// <summary>Searches the given code and the bodies that it calls, directly or indirectly.</summary>
@@ -75,14 +77,14 @@ internal sealed class Callees
     public FlowSearch<string> SearchNames(IEnumerable<string> names, CancellationToken cancellationToken)
     {
         var methods = _context
-            .Compilation.SyntaxTrees.SelectMany(t => TreeNames.NamesInFile(t, cancellationToken).Nodes)
+            .Compilation.SyntaxTrees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).Nodes)
             .OfType<MethodDeclarationSyntax>()
             .ToLookup(m => m.Identifier.ValueText);
         return new(names, name =>
             methods[name]
                 .SelectMany(m => m.DescendantNodes())
                 .OfType<InvocationExpressionSyntax>()
-                .Select(TreeNames.NameOf)
+                .Select(SyntaxNameIndex.GetSimpleName)
                 .OfType<string>()
         );
     }
@@ -94,12 +96,14 @@ internal sealed class Callees
     /// <summary>Returns the types in source that list the interface among their base types.</summary>
     public List<INamedTypeSymbol> FindImplementations(INamedTypeSymbol contract, CancellationToken cancellationToken) =>
         _context
-            .Sources.ThatMayName(contract)
+            .Sources.GetCompilationsThatCanReference(contract)
             .SelectMany(c => c.SyntaxTrees)
-            .SelectMany(t => NameMentions.MentionsOfName(contract.Name, t, cancellationToken))
+            .SelectMany(t => IdentifierSearch.FindIdentifiers(contract.Name, t, cancellationToken))
             .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent)
             .OfType<TypeDeclarationSyntax>()
-            .Select(declaration => _context.Model(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken))
+            .Select(declaration =>
+                _context.GetSemanticModel(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken)
+            )
             .OfType<INamedTypeSymbol>()
             .ToList();
 

@@ -21,7 +21,7 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
             ],
             path => path.Length < FlowLimits.MaxDepth ? Extend(path) : []
         );
-        var paths = search.GetEnds().Select(path => new CallerChain(path, Extend(path).Any())).ToList();
+        var paths = search.GetLeaves().Select(path => new CallerChain(path, Extend(path).Any())).ToList();
         if (search.IsCutShort)
         {
             paths.Add(new([operation], IsCutShort: true));
@@ -42,14 +42,14 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
     )
     {
         if (
-            SourceBodies.BodiesInCompilation(context).EnclosingMethod(site, cancellationToken)
+            SourceOperations.Get(context).GetEnclosingMethod(site, cancellationToken)
             is not { MethodKind: not MethodKind.Constructor } method
         )
         {
             return [];
         }
 
-        var callers = Callers.Get(context).FindKnown(method, cancellationToken);
+        var callers = Callers.Get(context).FindKnownCalls(method, cancellationToken);
         return callers.Any(IsGenericDispatch) ? [] : callers;
     }
 

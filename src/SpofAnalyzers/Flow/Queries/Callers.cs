@@ -10,8 +10,12 @@ internal sealed class Callers
 {
     private readonly FactContext _context;
     private readonly ConcurrentDictionary<(string Name, SyntaxTree Tree), ILookup<ISymbol?, IOperation>> _callsInFile = new();
-    private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>> _knownCalls = new(SymbolsAcross.Comparer!);
-    private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>?> _allCalls = new(SymbolsAcross.Comparer!);
+    private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>> _knownCalls = new(
+        CrossCompilationSymbolComparer.Instance!
+    );
+    private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>?> _allCalls = new(
+        CrossCompilationSymbolComparer.Instance!
+    );
 
     private Callers(FactContext context) => _context = context;
 
@@ -22,14 +26,14 @@ internal sealed class Callers
     /// Returns the calls that may run the method, including calls of the members that it overrides or implements. Generated code is
     /// not searched. A framework or an unknown project may make further calls.
     /// </summary>
-    public IReadOnlyList<IOperation> FindKnown(IMethodSymbol method, CancellationToken cancellationToken) =>
+    public IReadOnlyList<IOperation> FindKnownCalls(IMethodSymbol method, CancellationToken cancellationToken) =>
         _knownCalls.GetOrAdd(method.GetDefinition(), _ =>
-            [.. FindCalls(method.GetDefinition(), _context.IsWritten, cancellationToken)]
+            [.. FindCalls(method.GetDefinition(), _context.IsNonGenerated, cancellationToken)]
         );
 
-    /// <summary>Returns the invocations among the results of <see cref="FindKnown"/>.</summary>
+    /// <summary>Returns the invocations among the results of <see cref="FindKnownCalls"/>.</summary>
     public IEnumerable<IInvocationOperation> FindInvocations(IMethodSymbol method, CancellationToken cancellationToken) =>
-        FindKnown(method, cancellationToken).OfType<IInvocationOperation>();
+        FindKnownCalls(method, cancellationToken).OfType<IInvocationOperation>();
 
     /// <summary>Returns every call of the method. For a constructor, returns every creation of its type.</summary>
     /// <returns>
@@ -49,7 +53,7 @@ internal sealed class Callers
 
     /// <summary>Returns every call of the method that contains the operation, as <see cref="FindAll"/> does. Returns null inside a lambda.</summary>
     public IReadOnlyList<IOperation>? FindAllCallers(IOperation operation, CancellationToken cancellationToken) =>
-        SourceBodies.BodiesInCompilation(_context).EnclosingMethod(operation, cancellationToken) is { } method
+        SourceOperations.Get(_context).GetEnclosingMethod(operation, cancellationToken) is { } method
             ? FindAll(method, cancellationToken)
             : null;
 
@@ -62,18 +66,18 @@ internal sealed class Callers
         var targets = GetDispatchTargets(member.OriginalDefinition).ToList();
         foreach (var tree in _context.Compilation.SyntaxTrees)
         {
-            var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
+            var summary = FileWordFilter.Get(tree, cancellationToken);
             var isDeclaringFile = member.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree);
             if (!isDeclaringFile && !(summary.MayMention(member.Name) && summary.MayMentionTypeOrBase(member.ContainingType)))
             {
                 continue;
             }
 
-            foreach (var name in NameMentions.MentionsOfName(member.Name, tree, cancellationToken))
+            foreach (var name in IdentifierSearch.FindIdentifiers(member.Name, tree, cancellationToken))
             {
                 if (RefersTo(name, targets, cancellationToken))
                 {
-                    yield return new(name, _context.Model(tree));
+                    yield return new(name, _context.GetSemanticModel(tree));
                 }
             }
         }
@@ -105,9 +109,9 @@ internal sealed class Callers
         foreach (var target in GetDispatchTargets(method).OfType<IMethodSymbol>())
         {
             var isDirect = ReferenceEquals(target, method);
-            foreach (var tree in GetTrees(target, cancellationToken).Where(isSearched))
+            foreach (var tree in GetCandidateTrees(target, cancellationToken).Where(isSearched))
             {
-                foreach (var call in BindCalls(target, tree, cancellationToken)[GetKey(target)])
+                foreach (var call in BindCalls(target, tree, cancellationToken)[GetLookupKey(target)])
                 {
                     if (isDirect || MayDispatchTo(call, method))
                     {
@@ -154,8 +158,10 @@ internal sealed class Callers
         }
 
         var candidates = targets
-            .GroupBy(GetWrittenName, (_, sameName) => sameName.Last())
-            .SelectMany(t => GetTrees(t, cancellationToken).SelectMany(tree => GetCandidates(t, tree, cancellationToken)));
+            .GroupBy(GetNameAtCallSite, (_, sameName) => sameName.Last())
+            .SelectMany(t =>
+                GetCandidateTrees(t, cancellationToken).SelectMany(tree => GetCandidateCalls(t, tree, cancellationToken))
+            );
         if (candidates.Skip(FlowLimits.MaxCandidates).Any())
         {
             return null;
@@ -180,9 +186,9 @@ internal sealed class Callers
 
         var mentions =
             from target in targets
-            from tree in GetTrees(target, cancellationToken)
-            from name in NameMentions.MentionsOfName(target.Name, tree, cancellationToken)
-            where !MemberReference.IsInNameOf(name) && !calls.Exists(c => c.Syntax == TreeNames.InvocationOf(name))
+            from tree in GetCandidateTrees(target, cancellationToken)
+            from name in IdentifierSearch.FindIdentifiers(target.Name, tree, cancellationToken)
+            where !MemberReference.IsInNameOf(name) && !calls.Exists(c => c.Syntax == SyntaxNameIndex.GetInvocation(name))
             select name;
         var others = mentions.Distinct().Take(FlowLimits.MaxCandidates + 1).ToList();
         return others.Count > FlowLimits.MaxCandidates || others.Exists(name => RefersTo(name, targets, cancellationToken));
@@ -190,71 +196,74 @@ internal sealed class Callers
 
     private bool RefersTo(SimpleNameSyntax name, IReadOnlyList<ISymbol> targets, CancellationToken cancellationToken)
     {
-        var info = _context.Model(name.SyntaxTree).GetSymbolInfo(name, cancellationToken);
+        var info = _context.GetSemanticModel(name.SyntaxTree).GetSymbolInfo(name, cancellationToken);
         var symbols = info.Symbol is { } bound ? ImmutableArray.Create(bound) : info.CandidateSymbols;
         return symbols.Any(s =>
-            targets.Contains((s as IMethodSymbol)?.GetDefinition() ?? s.OriginalDefinition, SymbolsAcross.Comparer)
+            targets.Contains(
+                (s as IMethodSymbol)?.GetDefinition() ?? s.OriginalDefinition,
+                CrossCompilationSymbolComparer.Instance
+            )
         );
     }
 
     /// <summary>Binds the calls of a name once for each file, however many methods share the name.</summary>
     private ILookup<ISymbol?, IOperation> BindCalls(IMethodSymbol target, SyntaxTree tree, CancellationToken cancellationToken) =>
-        _callsInFile.GetOrAdd(($"{GetWrittenName(target)} {target.Name}", tree), _ =>
+        _callsInFile.GetOrAdd(($"{GetNameAtCallSite(target)} {target.Name}", tree), _ =>
         {
             var calls =
-                from syntax in GetCandidates(target, tree, cancellationToken)
-                let call = _context.Model(tree).GetOperation(syntax, cancellationToken)
+                from syntax in GetCandidateCalls(target, tree, cancellationToken)
+                let call = _context.GetSemanticModel(tree).GetOperation(syntax, cancellationToken)
                 where call is not null
                 from callee in Callees.GetTargets(call)
-                select (Call: call, Key: GetKey(callee.GetDefinition()));
-            return calls.ToLookup(c => (ISymbol?)c.Key, c => c.Call, SymbolsAcross.Comparer);
+                select (Call: call, Key: GetLookupKey(callee.GetDefinition()));
+            return calls.ToLookup(c => (ISymbol?)c.Key, c => c.Call, CrossCompilationSymbolComparer.Instance);
         });
 
-    private static IEnumerable<SyntaxNode> GetCandidates(
+    private static IEnumerable<SyntaxNode> GetCandidateCalls(
         IMethodSymbol target,
         SyntaxTree tree,
         CancellationToken cancellationToken
     )
     {
-        var name = GetWrittenName(target);
+        var name = GetNameAtCallSite(target);
         if (target.AssociatedSymbol is not null)
         {
-            return NameMentions
-                .MentionsOfName(name, tree, cancellationToken)
+            return IdentifierSearch
+                .FindIdentifiers(name, tree, cancellationToken)
                 .Where(n => !MemberReference.IsInNameOf(n))
-                .Select(TreeNames.Qualified);
+                .Select(SyntaxNameIndex.GetMemberAccessOrSelf);
         }
 
-        var names = TreeNames.NamesInFile(tree, cancellationToken);
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
         return target.MethodKind == MethodKind.Constructor
-            ? names.Creations(name).Concat(names.Creations("").Where(c => c.ArgumentList?.Arguments.Count > 0))
-            : names.Calls(name);
+            ? names.GetObjectCreations(name).Concat(names.GetObjectCreations("").Where(c => c.ArgumentList?.Arguments.Count > 0))
+            : names.GetCalls(name);
     }
 
     /// <summary>Returns the files that may call the method.</summary>
-    private IEnumerable<SyntaxTree> GetTrees(IMethodSymbol target, CancellationToken cancellationToken)
+    private IEnumerable<SyntaxTree> GetCandidateTrees(IMethodSymbol target, CancellationToken cancellationToken)
     {
         IEnumerable<SyntaxTree> trees = target switch
         {
             { MethodKind: MethodKind.LocalFunction } => target.DeclaringSyntaxReferences.Select(r => r.SyntaxTree),
             { DeclaredAccessibility: Accessibility.Private, MethodKind: not MethodKind.Constructor } => target
-                .DeclaringClass()
+                .GetDeclaringClass()
                 .DeclaringSyntaxReferences.Select(r => r.SyntaxTree)
                 .Distinct(),
-            _ => _context.Sources.ThatMayName(target).SelectMany(c => c.SyntaxTrees),
+            _ => _context.Sources.GetCompilationsThatCanReference(target).SelectMany(c => c.SyntaxTrees),
         };
 
         // A target-typed creation does not name its type.
-        var name = target.MethodKind == MethodKind.Constructor ? "new" : GetWrittenName(target);
+        var name = target.MethodKind == MethodKind.Constructor ? "new" : GetNameAtCallSite(target);
         return trees.Where(t =>
-            TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(name) && _context.Sources.OwnerOf(t) is not null
+            FileWordFilter.Get(t, cancellationToken).MayMention(name) && _context.Sources.FindContainingCompilation(t) is not null
         );
     }
 
     private bool IsHiddenFromUnknownCode(IMethodSymbol target) =>
-        target.DeclaringClass() is { DeclaringSyntaxReferences.IsEmpty: false } type
+        target.GetDeclaringClass() is { DeclaringSyntaxReferences.IsEmpty: false } type
         && (
-            _context.Sources.IsClosed
+            _context.Sources.HasAllCallers
             || type.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal
             || (
                 target.MethodKind != MethodKind.Constructor
@@ -262,10 +271,10 @@ internal sealed class Callers
             )
         );
 
-    private static ISymbol GetKey(IMethodSymbol method) =>
+    private static ISymbol GetLookupKey(IMethodSymbol method) =>
         method.MethodKind == MethodKind.Constructor ? method.ContainingType : method;
 
-    private static string GetWrittenName(IMethodSymbol method) => (method.AssociatedSymbol ?? GetKey(method)).Name;
+    private static string GetNameAtCallSite(IMethodSymbol method) => (method.AssociatedSymbol ?? GetLookupKey(method)).Name;
 
     /// <summary>Returns the member, the members that it overrides, and the interface members that it implements.</summary>
     private static IEnumerable<ISymbol> GetDispatchTargets(ISymbol member)
@@ -288,7 +297,12 @@ internal sealed class Callers
         var name = member.Name.Substring(member.Name.LastIndexOf('.') + 1);
         var implemented = type
             .AllInterfaces.SelectMany(contract => contract.GetMembers(name))
-            .Where(m => overridden.Contains(type.FindImplementationForInterfaceMember(m), SymbolsAcross.Comparer));
-        return overridden.Concat(implemented).Select(m => m.OriginalDefinition).Distinct<ISymbol>(SymbolsAcross.Comparer);
+            .Where(m =>
+                overridden.Contains(type.FindImplementationForInterfaceMember(m), CrossCompilationSymbolComparer.Instance)
+            );
+        return overridden
+            .Concat(implemented)
+            .Select(m => m.OriginalDefinition)
+            .Distinct<ISymbol>(CrossCompilationSymbolComparer.Instance);
     }
 }

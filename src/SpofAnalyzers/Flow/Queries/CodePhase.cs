@@ -25,15 +25,18 @@ internal static class CodePhase
     public static UsePhase GetPhase(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         var sites = new FlowSearch<IOperation>([operation], site =>
-            GetOwnPhase(site, context, cancellationToken) is null ? FindCallers(site) ?? [] : []
+            GetPhaseFromLocation(site, context, cancellationToken) is null ? FindCallers(site) ?? [] : []
         );
-        var phases = sites.GetEnds().Select(site => GetOwnPhase(site, context, cancellationToken) ?? UsePhase.Request).Distinct();
+        var phases = sites
+            .GetLeaves()
+            .Select(site => GetPhaseFromLocation(site, context, cancellationToken) ?? UsePhase.Request)
+            .Distinct();
         if (phases.Take(2).ToList() is not [var phase] || sites.IsCutShort)
         {
             return UsePhase.Request;
         }
 
-        return phase == UsePhase.Startup && sites.Any(Callbacks.IsDetached) == true ? UsePhase.Background : phase;
+        return phase == UsePhase.Startup && sites.Any(Callbacks.IsInFireAndForgetTask) == true ? UsePhase.Background : phase;
 
         IReadOnlyList<IOperation>? FindCallers(IOperation site) =>
             site.GetEnclosingMember() is IMethodSymbol method ? Callers.Get(context).FindAll(method, cancellationToken) : null;
@@ -46,9 +49,9 @@ internal static class CodePhase
     public static bool IsInitialization(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         var sites = new FlowSearch<IOperation>([operation], site =>
-            IsOwnInitialization(site, context, cancellationToken) is null ? FindCallers(site) : []
+            IsInitializationByLocation(site, context, cancellationToken) is null ? FindCallers(site) : []
         );
-        var ends = sites.GetEnds().Select(site => IsOwnInitialization(site, context, cancellationToken)).Distinct();
+        var ends = sites.GetLeaves().Select(site => IsInitializationByLocation(site, context, cancellationToken)).Distinct();
         return ends.Take(2).ToList() is [true] && !sites.IsCutShort;
 
         // A method that is used as a delegate may run at any time.
@@ -65,22 +68,26 @@ internal static class CodePhase
     }
 
     /// <summary>Returns true if the location alone proves that the server is running: an endpoint, a controller or a hosted service's work.</summary>
-    public static bool IsServing(IOperation operation, FactContext context)
+    public static bool RunsWhileServing(IOperation operation, FactContext context)
     {
         if (
             operation
-                .Ancestors()
+                .GetAncestors()
                 .OfType<IAnonymousFunctionOperation>()
-                .Any(l => l.ReceivingCall()?.TargetMethod.Extends("IEndpointRouteBuilder") == true)
+                .Any(l => l.GetReceivingCall()?.TargetMethod.IsExtensionOn("IEndpointRouteBuilder") == true)
         )
         {
             return true;
         }
 
-        return operation.GetTypeMember() is IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
+        return operation.GetEnclosingTypeMember()
+                is IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
             && (
-                (IsHosted(type) && !IsHostedStart(method) && method.Name is not ("StopAsync" or "StoppedAsync"))
-                || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase")
+                (
+                    IsHostedService(type)
+                    && !IsHostedServiceStartMethod(method)
+                    && method.Name is not ("StopAsync" or "StoppedAsync")
+                ) || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase")
             );
     }
 
@@ -91,17 +98,17 @@ internal static class CodePhase
         CancellationToken cancellationToken
     )
     {
-        if (operation.GetTypeMember() is not { ContainingType: var type } member || !IsHosted(type))
+        if (operation.GetEnclosingTypeMember() is not { ContainingType: var type } member || !IsHostedService(type))
         {
             return null;
         }
 
-        if (IsHostedStart(member))
+        if (IsHostedServiceStartMethod(member))
         {
             var isAwaitedByHost =
                 SymbolEqualityComparer.Default.Equals(operation.GetEnclosingMember(), member)
-                && Callbacks.FindDeferred(operation, context, cancellationToken) is null
-                && !Callbacks.IsDetached(operation);
+                && Callbacks.FindDeferredLambda(operation, context, cancellationToken) is null
+                && !Callbacks.IsInFireAndForgetTask(operation);
             return isAwaitedByHost ? UsePhase.Startup : UsePhase.Background;
         }
 
@@ -114,13 +121,13 @@ internal static class CodePhase
                 } method
             && Callers
                 .Get(context)
-                .FindKnown(method, cancellationToken)
-                .Any(c => !SymbolsAcross.Comparer.Equals(c.EnclosingSymbol()?.ContainingType, type));
+                .FindKnownCalls(method, cancellationToken)
+                .Any(c => !CrossCompilationSymbolComparer.Instance.Equals(c.GetEnclosingSymbol()?.ContainingType, type));
         return isCalledByOtherType ? UsePhase.Request : UsePhase.Background;
     }
 
     /// <summary>Returns true for a hosted service, also if the library that declares its base class is missing.</summary>
-    public static bool IsHosted(INamedTypeSymbol? type) =>
+    public static bool IsHostedService(INamedTypeSymbol? type) =>
         type is not null
         && (type.AllInterfaces.Any(i => i.Name == "IHostedService") || type.BaseType?.Name is "BackgroundService");
 
@@ -129,9 +136,9 @@ internal static class CodePhase
         HostTypes.Contains(name) || name is "IEndpointRouteBuilder" or "ModelBuilder" or "IMvcBuilder" or "ContainerBuilder";
 
     /// <summary>Returns the phase that the location proves, or null if the callers decide.</summary>
-    private static UsePhase? GetOwnPhase(IOperation site, FactContext context, CancellationToken cancellationToken)
+    private static UsePhase? GetPhaseFromLocation(IOperation site, FactContext context, CancellationToken cancellationToken)
     {
-        var deferred = Callbacks.FindDeferred(site, context, cancellationToken);
+        var deferred = Callbacks.FindDeferredLambda(site, context, cancellationToken);
         if (deferred is null && IsStartupRoot(site.GetEnclosingMember()))
         {
             return UsePhase.Startup;
@@ -151,11 +158,11 @@ internal static class CodePhase
     }
 
     /// <summary>Returns whether the location is initialization code, or null if the callers decide.</summary>
-    private static bool? IsOwnInitialization(IOperation site, FactContext context, CancellationToken cancellationToken)
+    private static bool? IsInitializationByLocation(IOperation site, FactContext context, CancellationToken cancellationToken)
     {
-        if (Callbacks.FindDeferred(site, context, cancellationToken) is { } deferred)
+        if (Callbacks.FindDeferredLambda(site, context, cancellationToken) is { } deferred)
         {
-            return Callbacks.IsConfiguration(deferred);
+            return Callbacks.IsConfigurationCallback(deferred);
         }
 
         if (site.GetEnclosingMember() is not IMethodSymbol method || IsStartupRoot(method) || IsInitializer(method))
@@ -170,7 +177,7 @@ internal static class CodePhase
         member switch
         {
             IMethodSymbol { MethodKind: MethodKind.StaticConstructor } or IMethodSymbol { Name: "<Main>$" or "Main" } => true,
-            IMethodSymbol method when method.Extended() is { } extended => HostTypes.Contains(extended.Type.Name),
+            IMethodSymbol method when method.GetReceiverParameter() is { } extended => HostTypes.Contains(extended.Type.Name),
             IMethodSymbol { Name: "ConfigureServices" or "Configure" } => member.ContainingType.Name.StartsWith(
                 "Startup",
                 StringComparison.Ordinal
@@ -181,9 +188,9 @@ internal static class CodePhase
     private static bool IsInitializer(IMethodSymbol method) =>
         method.MethodKind is MethodKind.Constructor or MethodKind.Destructor
         || method.Name is "ConfigureServices" or "Configure" or "ConfigureContainer"
-        || method.Parameters.Append(method.Extended()).Any(p => p is not null && IsSetupType(p.Type.Name))
+        || method.Parameters.Append(method.GetReceiverParameter()).Any(p => p is not null && IsSetupType(p.Type.Name))
         || (!method.IsStatic && SymbolEqualityComparer.Default.Equals(method.ReturnType, method.ContainingType))
-        || ((IsHostedStart(method) || method.Name == "StartedAsync") && IsHosted(method.ContainingType));
+        || ((IsHostedServiceStartMethod(method) || method.Name == "StartedAsync") && IsHostedService(method.ContainingType));
 
-    private static bool IsHostedStart(ISymbol member) => member.Name is "StartAsync" or "StartingAsync";
+    private static bool IsHostedServiceStartMethod(ISymbol member) => member.Name is "StartAsync" or "StartingAsync";
 }

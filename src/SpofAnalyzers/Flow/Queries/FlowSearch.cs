@@ -13,7 +13,7 @@ internal sealed class FlowSearch<T>(IEnumerable<T> starts, Func<T, IEnumerable<T
     public IEnumerable<T> GetNodes() => Enumerate(endsOnly: false);
 
     /// <summary>Enumerates the nodes that have no successor.</summary>
-    public IEnumerable<T> GetEnds() => Enumerate(endsOnly: true);
+    public IEnumerable<T> GetLeaves() => Enumerate(endsOnly: true);
 
     /// <summary>Returns true if a node matches, false if none does, and null if the search is cut short before a match.</summary>
     public bool? Any(Func<T, bool> predicate)

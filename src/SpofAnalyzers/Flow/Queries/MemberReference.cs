@@ -7,7 +7,7 @@ internal sealed record MemberReference(SimpleNameSyntax Name, SemanticModel Mode
 {
     /// <summary>Returns the invocation, or null if the member is not called here.</summary>
     public IOperation? GetCall(CancellationToken cancellationToken) =>
-        TreeNames.InvocationOf(Name) is { } call ? Model.GetOperation(call, cancellationToken) : null;
+        SyntaxNameIndex.GetInvocation(Name) is { } call ? Model.GetOperation(call, cancellationToken) : null;
 
     /// <summary>Returns the type whose code contains the reference.</summary>
     public INamedTypeSymbol? GetContainingType(CancellationToken cancellationToken) =>
@@ -15,7 +15,7 @@ internal sealed record MemberReference(SimpleNameSyntax Name, SemanticModel Mode
 
     /// <summary>Returns true for the operand of <c>nameof</c>, which runs no code.</summary>
     public static bool IsInNameOf(SimpleNameSyntax name) =>
-        TreeNames.Qualified(name).Parent
+        SyntaxNameIndex.GetMemberAccessOrSelf(name).Parent
             is ArgumentSyntax
             {
                 Parent.Parent: InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.ValueText: "nameof" } }

@@ -10,14 +10,14 @@ namespace SpofAnalyzers.Flow;
 internal sealed class OptionCallbacks
 {
     private readonly FactContext _context;
-    private readonly ConcurrentDictionary<ISymbol, IOperation?> _found = new(SymbolsAcross.Comparer!);
+    private readonly ConcurrentDictionary<ISymbol, IOperation?> _valuesByProperty = new(CrossCompilationSymbolComparer.Instance!);
 
     private OptionCallbacks(FactContext context) => _context = context;
 
-    public static OptionCallbacks CallbacksInCompilation(FactContext context) => context.GetOrCreate(c => new OptionCallbacks(c));
+    public static OptionCallbacks Get(FactContext context) => context.GetOrCreate(c => new OptionCallbacks(c));
 
     /// <summary>Returns the value that a callback assigns, or null unless there is exactly one, unconditional assignment.</summary>
-    public IOperation? Value(IPropertySymbol property, CancellationToken cancellationToken)
+    public IOperation? GetConfiguredValue(IPropertySymbol property, CancellationToken cancellationToken)
     {
         if (
             property
@@ -32,23 +32,25 @@ internal sealed class OptionCallbacks
             return null;
         }
 
-        return _found.GetOrAdd(property.OriginalDefinition, _ => Find(property.OriginalDefinition, cancellationToken));
+        return _valuesByProperty.GetOrAdd(property.OriginalDefinition, _ =>
+            FindConfiguredValue(property.OriginalDefinition, cancellationToken)
+        );
     }
 
-    private IOperation? Find(IPropertySymbol property, CancellationToken cancellationToken)
+    private IOperation? FindConfiguredValue(IPropertySymbol property, CancellationToken cancellationToken)
     {
         ISimpleAssignmentOperation? only = null;
         foreach (
             var syntax in _context
-                .Compilation.SyntaxTrees.SelectMany(t => NameMentions.MentionsOfName(property.Name, t, cancellationToken))
-                .Select(Assignment)
+                .Compilation.SyntaxTrees.SelectMany(t => IdentifierSearch.FindIdentifiers(property.Name, t, cancellationToken))
+                .Select(GetAssignmentToName)
                 .OfType<AssignmentExpressionSyntax>()
         )
         {
             if (
-                _context.Model(syntax.SyntaxTree).GetOperation(syntax, cancellationToken)
+                _context.GetSemanticModel(syntax.SyntaxTree).GetOperation(syntax, cancellationToken)
                     is not IAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
-                || !SymbolsAcross.Comparer.Equals(target.Property.OriginalDefinition, property)
+                || !CrossCompilationSymbolComparer.Instance.Equals(target.Property.OriginalDefinition, property)
             )
             {
                 continue;
@@ -66,7 +68,7 @@ internal sealed class OptionCallbacks
     }
 
     /// <summary>Returns the assignment whose target is the name, or null.</summary>
-    private static AssignmentExpressionSyntax? Assignment(SimpleNameSyntax name)
+    private static AssignmentExpressionSyntax? GetAssignmentToName(SimpleNameSyntax name)
     {
         ExpressionSyntax target = name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : name;
         return target.Parent is AssignmentExpressionSyntax assignment && assignment.Left == target ? assignment : null;
@@ -76,9 +78,9 @@ internal sealed class OptionCallbacks
     private static bool IsAlwaysConfigured(ISimpleAssignmentOperation assignment, IPropertyReferenceOperation target)
     {
         if (
-            target.Instance?.Unwrapped() is not IParameterReferenceOperation
-            || UnconditionalCode.IsChosen(assignment)
-            || DevelopmentOnly.Covers(assignment)
+            target.Instance?.UnwrapConversions() is not IParameterReferenceOperation
+            || UnconditionalCode.IsConditional(assignment)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(assignment)
         )
         {
             return false;
@@ -91,7 +93,7 @@ internal sealed class OptionCallbacks
         }
 
         return at is IAnonymousFunctionOperation callback
-            && callback.ReceivingCall()
+            && callback.GetReceivingCall()
                 is {
                     TargetMethod:
                     {

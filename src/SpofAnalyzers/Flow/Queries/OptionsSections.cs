@@ -9,7 +9,7 @@ namespace SpofAnalyzers.Flow;
 /// </summary>
 internal sealed class OptionsSections
 {
-    private static readonly string[] SectionConstants =
+    private static readonly string[] SectionConstantNames =
     [
         "SectionName",
         "Section",
@@ -24,12 +24,14 @@ internal sealed class OptionsSections
         "SectionPath",
     ];
 
-    private static readonly string[] BindingMethods = ["Configure", "Bind", "BindConfiguration", "Get"];
+    private static readonly string[] BindingMethodNames = ["Configure", "Bind", "BindConfiguration", "Get"];
 
     private readonly FactContext _context;
-    private readonly Dictionary<ITypeSymbol, (string? Section, Location Location)> _sections = new(SymbolsAcross.Comparer!);
-    private readonly ConcurrentDictionary<ITypeSymbol, (string? Section, Location Location)?> _elsewhere = new(
-        SymbolsAcross.Comparer!
+    private readonly Dictionary<ITypeSymbol, (string? Section, Location Location)> _sections = new(
+        CrossCompilationSymbolComparer.Instance!
+    );
+    private readonly ConcurrentDictionary<ITypeSymbol, (string? Section, Location Location)?> _sectionsInOtherProjects = new(
+        CrossCompilationSymbolComparer.Instance!
     );
 
     private OptionsSections(FactContext context, CancellationToken cancellationToken)
@@ -38,13 +40,13 @@ internal sealed class OptionsSections
         var binders = new HashSet<string>(StringComparer.Ordinal);
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            foreach (var call in BindingCalls(tree, cancellationToken))
+            foreach (var call in FindCandidateBindingCalls(tree, cancellationToken))
             {
-                if (Bound(call, cancellationToken) is var (type, section))
+                if (ReadBinding(call, cancellationToken) is var (type, section))
                 {
-                    _sections[type] = With(section, call, Own(type));
+                    _sections[type] = MergeBinding(section, call, GetSectionInThisProject(type));
                 }
-                else if (IsNamedLikeItsType(call))
+                else if (UsesTypeNameAsSection(call))
                 {
                     binders.Add(
                         ((MethodDeclarationSyntax)call.Ancestors().First(a => a is MethodDeclarationSyntax)).Identifier.ValueText
@@ -53,14 +55,14 @@ internal sealed class OptionsSections
             }
         }
 
-        AddNamedLikeTheirTypes(binders, cancellationToken);
+        AddSectionsNamedAfterTypes(binders, cancellationToken);
     }
 
     /// <summary>
     /// Returns true for a call such as <c>AddOptions&lt;T&gt;().BindConfiguration(typeof(T).Name)</c> in a method that is generic in
     /// <c>T</c>. Each type argument of that method is bound to the section of the same name.
     /// </summary>
-    private static bool IsNamedLikeItsType(InvocationExpressionSyntax call) =>
+    private static bool UsesTypeNameAsSection(InvocationExpressionSyntax call) =>
         call.ArgumentList.Arguments is [{ Expression: var section }, ..]
         && section
             .DescendantNodesAndSelf()
@@ -76,19 +78,19 @@ internal sealed class OptionsSections
                 && own == type
             );
 
-    private void AddNamedLikeTheirTypes(HashSet<string> binders, CancellationToken cancellationToken)
+    private void AddSectionsNamedAfterTypes(HashSet<string> genericBinderNames, CancellationToken cancellationToken)
     {
         foreach (
             var call in _context.Compilation.SyntaxTrees.SelectMany(t =>
-                binders.SelectMany(TreeNames.NamesInFile(t, cancellationToken).Calls)
+                genericBinderNames.SelectMany(SyntaxNameIndex.Get(t, cancellationToken).GetCalls)
             )
         )
         {
             if (
-                call.DescendantNodes().OfType<TypeArgumentListSyntax>().FirstOrDefault()?.Arguments is [var written]
-                && _context.Model(call.SyntaxTree).GetTypeInfo(written, cancellationToken).Type
+                call.DescendantNodes().OfType<TypeArgumentListSyntax>().FirstOrDefault()?.Arguments is [var typeArgument]
+                && _context.GetSemanticModel(call.SyntaxTree).GetTypeInfo(typeArgument, cancellationToken).Type
                     is INamedTypeSymbol { SpecialType: SpecialType.None } type
-                && Own(type) is null
+                && GetSectionInThisProject(type) is null
             )
             {
                 _sections[type] = (type.Name, call.GetLocation());
@@ -96,18 +98,18 @@ internal sealed class OptionsSections
         }
     }
 
-    public static OptionsSections SectionsInCompilation(FactContext context, CancellationToken cancellationToken) =>
+    public static OptionsSections Get(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new OptionsSections(c, cancellationToken));
 
     /// <summary>Returns the section of an options class, or null if the class is bound to no section or to several.</summary>
-    public (string Section, Location Location)? SectionOfOptions(ITypeSymbol type, CancellationToken cancellationToken)
+    public (string Section, Location Location)? FindSection(ITypeSymbol type, CancellationToken cancellationToken)
     {
-        if ((Own(type) ?? Elsewhere(type, cancellationToken)) is { } found)
+        if ((GetSectionInThisProject(type) ?? GetSectionInOtherProjects(type, cancellationToken)) is { } found)
         {
             return found.Section is null ? null : (found.Section, found.Location);
         }
 
-        foreach (var name in SectionConstants)
+        foreach (var name in SectionConstantNames)
         {
             foreach (var member in type.GetMembers(name))
             {
@@ -122,21 +124,23 @@ internal sealed class OptionsSections
     }
 
     /// <summary>Returns the options class that a call such as <c>Configure&lt;T&gt;(section)</c> binds, or null.</summary>
-    public static ITypeSymbol? BoundType(IInvocationOperation call)
+    public static ITypeSymbol? GetBoundOptionsType(IInvocationOperation call)
     {
         var method = call.TargetMethod;
         return method.Name switch
         {
             "Configure" or "Get" when method.TypeArguments is [var type] => type,
             "Bind" or "BindConfiguration" when method.TypeArguments is [var type] => type,
-            "Bind" when IsBinder(method) && call.Arguments.Length >= 2 => call.Arguments[call.Arguments.Length - 1]
-                .Value.Unwrapped()
+            "Bind" when IsConfigurationBindingMethod(method) && call.Arguments.Length >= 2 => call.Arguments[
+                    call.Arguments.Length - 1
+                ]
+                .Value.UnwrapConversions()
                 .Type,
             _ => null,
         };
     }
 
-    private static bool MayBind(InvocationExpressionSyntax call, string name)
+    private static bool MayBindOptions(InvocationExpressionSyntax call, string name)
     {
         var isGeneric =
             call.Expression
@@ -150,29 +154,37 @@ internal sealed class OptionsSections
         };
     }
 
-    private (string? Section, Location Location)? Own(ITypeSymbol type) =>
+    private (string? Section, Location Location)? GetSectionInThisProject(ITypeSymbol type) =>
         _sections.TryGetValue(type, out var found) ? found : null;
 
-    private (string? Section, Location Location)? Elsewhere(ITypeSymbol type, CancellationToken cancellationToken) =>
-        _elsewhere.GetOrAdd(type, _ => FindElsewhere(type, cancellationToken));
+    private (string? Section, Location Location)? GetSectionInOtherProjects(
+        ITypeSymbol type,
+        CancellationToken cancellationToken
+    ) => _sectionsInOtherProjects.GetOrAdd(type, _ => FindSectionInOtherProjects(type, cancellationToken));
 
     /// <summary>Searches other projects for binding calls that mention the class by name.</summary>
-    private (string? Section, Location Location)? FindElsewhere(ITypeSymbol type, CancellationToken cancellationToken)
+    private (string? Section, Location Location)? FindSectionInOtherProjects(
+        ITypeSymbol type,
+        CancellationToken cancellationToken
+    )
     {
         (string? Section, Location Location)? found = null;
-        foreach (var compilation in _context.Sources.ThatMayName(type).Where(c => c != _context.Compilation))
+        foreach (var compilation in _context.Sources.GetCompilationsThatCanReference(type).Where(c => c != _context.Compilation))
         {
             foreach (
-                var tree in compilation.SyntaxTrees.Where(t =>
-                    TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(type.Name)
-                )
+                var tree in compilation.SyntaxTrees.Where(t => FileWordFilter.Get(t, cancellationToken).MayMention(type.Name))
             )
             {
-                foreach (var call in BindingCalls(tree, cancellationToken).Where(c => Writes(c, type.Name)))
+                foreach (
+                    var call in FindCandidateBindingCalls(tree, cancellationToken).Where(c => MentionsIdentifier(c, type.Name))
+                )
                 {
-                    if (Bound(call, cancellationToken) is var (bound, section) && SymbolsAcross.Comparer.Equals(bound, type))
+                    if (
+                        ReadBinding(call, cancellationToken) is var (bound, section)
+                        && CrossCompilationSymbolComparer.Instance.Equals(bound, type)
+                    )
                     {
-                        found = With(section, call, found);
+                        found = MergeBinding(section, call, found);
                     }
                 }
             }
@@ -181,21 +193,28 @@ internal sealed class OptionsSections
         return found;
     }
 
-    private static bool Writes(InvocationExpressionSyntax call, string name) =>
+    private static bool MentionsIdentifier(InvocationExpressionSyntax call, string name) =>
         call.DescendantNodes().OfType<IdentifierNameSyntax>().Any(n => n.Identifier.ValueText == name);
 
-    private static IEnumerable<InvocationExpressionSyntax> BindingCalls(SyntaxTree tree, CancellationToken cancellationToken) =>
-        BindingMethods.SelectMany(name =>
-            TreeNames.NamesInFile(tree, cancellationToken).Calls(name).Where(call => MayBind(call, name))
+    private static IEnumerable<InvocationExpressionSyntax> FindCandidateBindingCalls(
+        SyntaxTree tree,
+        CancellationToken cancellationToken
+    ) =>
+        BindingMethodNames.SelectMany(name =>
+            SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(name).Where(call => MayBindOptions(call, name))
         );
 
     /// <summary>Returns the options class and the section that a call binds, or null if either is unknown.</summary>
-    private (ITypeSymbol Type, string Section)? Bound(InvocationExpressionSyntax syntax, CancellationToken cancellationToken)
+    private (ITypeSymbol Type, string Section)? ReadBinding(
+        InvocationExpressionSyntax syntax,
+        CancellationToken cancellationToken
+    )
     {
         if (
-            _context.Model(syntax.SyntaxTree).GetOperation(syntax, cancellationToken) is not IInvocationOperation call
-            || !IsBinder(call.TargetMethod)
-            || BoundType(call) is not { TypeKind: TypeKind.Class or TypeKind.Struct, SpecialType: SpecialType.None } type
+            _context.GetSemanticModel(syntax.SyntaxTree).GetOperation(syntax, cancellationToken) is not IInvocationOperation call
+            || !IsConfigurationBindingMethod(call.TargetMethod)
+            || GetBoundOptionsType(call)
+                is not { TypeKind: TypeKind.Class or TypeKind.Struct, SpecialType: SpecialType.None } type
         )
         {
             return null;
@@ -203,13 +222,13 @@ internal sealed class OptionsSections
 
         var section =
             call.TargetMethod.Name == "BindConfiguration"
-                ? TextArgument(call, _context, cancellationToken)
-                : SectionArgument(call, _context, cancellationToken);
+                ? GetFirstStringArgument(call, _context, cancellationToken)
+                : GetSectionArgument(call, _context, cancellationToken);
         return section is null ? null : (type, section);
     }
 
     /// <summary>Combines a binding with an earlier one. The section is null if the two conflict.</summary>
-    private static (string? Section, Location Location) With(
+    private static (string? Section, Location Location) MergeBinding(
         string section,
         SyntaxNode call,
         (string? Section, Location Location)? known
@@ -218,39 +237,43 @@ internal sealed class OptionsSections
             ? (null, call.GetLocation())
             : (section, known?.Location ?? call.GetLocation());
 
-    private static bool IsBinder(IMethodSymbol method) =>
+    private static bool IsConfigurationBindingMethod(IMethodSymbol method) =>
         method.ContainingType?.Name
             is "OptionsConfigurationServiceCollectionExtensions"
                 or "OptionsBuilderConfigurationExtensions"
                 or "ConfigurationBinder";
 
-    private static string? TextArgument(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+    private static string? GetFirstStringArgument(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         call.Arguments.Select(a => a.Value).FirstOrDefault(v => v.Type?.SpecialType == SpecialType.System_String) is { } text
             ? ValueFlow.GetText(text, context, cancellationToken)
             : null;
 
-    private static string? SectionArgument(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static string? GetSectionArgument(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var walk = new AddressWalk(context, cancellationToken);
+        var walk = new AddressTracer(context, cancellationToken);
         foreach (var argument in call.Arguments)
         {
-            var value = argument.Value.Unwrapped();
-            if (ConfigurationReads.IsConfiguration(value.Type) && walk.Section(value) is { } section)
+            var value = argument.Value.UnwrapConversions();
+            if (ConfigurationApi.IsConfiguration(value.Type) && walk.ResolveSection(value) is { } section)
             {
                 // config.Bind("S", target) names the section itself.
                 var name =
                     call.TargetMethod.Name == "Bind"
-                    && IsBinderClass(call)
+                    && IsConfigurationBinderCall(call)
                     && call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "key") is { } key
-                        ? walk.FullText(key.Value)
+                        ? walk.ResolveConstantString(key.Value)
                         : null;
-                return ConfigurationReads.Join(section, name);
+                return ConfigurationApi.CombineKeys(section, name);
             }
         }
 
         return null;
     }
 
-    private static bool IsBinderClass(IInvocationOperation call) =>
+    private static bool IsConfigurationBinderCall(IInvocationOperation call) =>
         call.TargetMethod.ContainingType?.Name == "ConfigurationBinder";
 }

@@ -4,13 +4,13 @@ namespace SpofAnalyzers.Flow;
 /// <param name="Service">The service type, or null if only the implementation is known.</param>
 /// <param name="Implementation">The class that the container creates.</param>
 /// <param name="IsSingleton">True if there is one instance per process.</param>
-/// <param name="IsTry">True for a <c>TryAdd</c> call, which keeps an earlier registration.</param>
+/// <param name="IsTryAdd">True for a <c>TryAdd</c> call, which keeps an earlier registration.</param>
 /// <param name="IsConditional">True if the call is inside a conditional branch.</param>
 internal sealed record ServiceRegistration(
     INamedTypeSymbol? Service,
     INamedTypeSymbol Implementation,
     bool IsSingleton,
-    bool IsTry,
+    bool IsTryAdd,
     bool IsConditional
 );
 
@@ -21,7 +21,7 @@ internal sealed record ServiceRegistration(
 internal static class ServiceRegistrations
 {
     /// <summary>The names that identify a registration. Scoped and transient registrations only show that an alternative exists.</summary>
-    private static readonly string[] Names =
+    private static readonly string[] RegistrationMemberNames =
     [
         "AddSingleton",
         "TryAddSingleton",
@@ -43,7 +43,7 @@ internal static class ServiceRegistrations
 
     /// <summary>Returns true for a method that registers a service, such as <c>TryAddKeyedScoped</c> or <c>ServiceDescriptor.Transient</c>.</summary>
     public static bool IsRegistration(string method) =>
-        Array.Exists(ServiceIntrinsics.Lifetimes, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
+        Array.Exists(ServiceIntrinsics.LifetimeNames, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
 
     /// <summary>Returns true if the operation is a call that registers a singleton.</summary>
     public static bool IsSingleton(IOperation? operation) =>
@@ -54,7 +54,7 @@ internal static class ServiceRegistrations
         IsRegistration(call.TargetMethod.Name)
             ? call
                 .TargetMethod.TypeArguments.Concat(
-                    call.Arguments.Select(a => a.Value.Unwrapped()).OfType<ITypeOfOperation>().Select(t => t.TypeOperand)
+                    call.Arguments.Select(a => a.Value.UnwrapConversions()).OfType<ITypeOfOperation>().Select(t => t.TypeOperand)
                 )
                 .Select(t => t.Name)
             : [];
@@ -66,12 +66,12 @@ internal static class ServiceRegistrations
         CancellationToken cancellationToken
     ) =>
         context
-            .Compilation.SyntaxTrees.SelectMany(tree => NameMentions.MentionsOfName(service, tree, cancellationToken))
+            .Compilation.SyntaxTrees.SelectMany(tree => IdentifierSearch.FindIdentifiers(service, tree, cancellationToken))
             .Select(name =>
                 name.Parent is TypeArgumentListSyntax { Arguments: [var first, var second], Parent: GenericNameSyntax method }
                 && first == name
                 && method.Identifier.ValueText.Contains("Add")
-                    ? TreeNames.NameOf(second)
+                    ? SyntaxNameIndex.GetSimpleName(second)
                     : null
             )
             .OfType<string>();
@@ -83,20 +83,20 @@ internal static class ServiceRegistrations
         CancellationToken cancellationToken
     ) =>
         from tree in compilation.SyntaxTrees
-        from position in TreeSummary.SummaryOfFile(tree, cancellationToken).Registrations
-        let registration = Read(tree.GetRoot(cancellationToken), position, context, cancellationToken)
+        from position in FileWordFilter.Get(tree, cancellationToken).RegistrationPositions
+        let registration = ReadRegistration(tree.GetRoot(cancellationToken), position, context, cancellationToken)
         where registration is not null
         select registration;
 
     /// <summary>Returns true if the given range of the text is a name that registrations use, such as <c>AddSingleton</c>.</summary>
-    public static bool MayBeName(string text, int start, int length)
+    public static bool IsRegistrationName(string text, int start, int length)
     {
         if (length < 9 || text[start] is not ('A' or 'T' or 'S' or 'K'))
         {
             return false;
         }
 
-        foreach (var name in Names)
+        foreach (var name in RegistrationMemberNames)
         {
             if (name.Length == length && string.CompareOrdinal(name, 0, text, start, length) == 0)
             {
@@ -108,7 +108,7 @@ internal static class ServiceRegistrations
     }
 
     /// <summary>Returns the registration whose name starts at the position, or null if there is none or it cannot be read.</summary>
-    public static ServiceRegistration? Read(
+    public static ServiceRegistration? ReadRegistration(
         SyntaxNode root,
         int position,
         FactContext context,
@@ -123,10 +123,10 @@ internal static class ServiceRegistrations
         }
 
         if (
-            CallAround(token.Parent, name) is not { } call
-            || RegistrationBranch.AsksForMemory(call)
-            || context.Model(root.SyntaxTree).GetOperation(call, cancellationToken) is not { } operation
-            || DevelopmentOnly.Covers(operation)
+            FindRegistrationCall(token.Parent, name) is not { } call
+            || RegistrationConditions.IsGuardedByInMemoryOption(call)
+            || context.GetSemanticModel(root.SyntaxTree).GetOperation(call, cancellationToken) is not { } operation
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
         )
         {
             return null;
@@ -135,8 +135,8 @@ internal static class ServiceRegistrations
         var isSingleton = name is not ("AddScoped" or "TryAddScoped" or "AddTransient" or "TryAddTransient");
         var (service, implementation) = operation switch
         {
-            IInvocationOperation invocation => Types(invocation.TargetMethod.TypeArguments, invocation.Arguments),
-            IObjectCreationOperation creation => Types([], creation.Arguments),
+            IInvocationOperation invocation => GetRegisteredTypes(invocation.TargetMethod.TypeArguments, invocation.Arguments),
+            IObjectCreationOperation creation => GetRegisteredTypes([], creation.Arguments),
             _ => default,
         };
         return implementation is null
@@ -146,11 +146,11 @@ internal static class ServiceRegistrations
                 implementation,
                 isSingleton,
                 name.StartsWith("Try", StringComparison.Ordinal),
-                RegistrationBranch.IsConditional(call)
+                RegistrationConditions.IsConditional(call)
             );
     }
 
-    private static SyntaxNode? CallAround(SyntaxNode? name, string text)
+    private static SyntaxNode? FindRegistrationCall(SyntaxNode? name, string text)
     {
         if (name is null)
         {
@@ -168,7 +168,7 @@ internal static class ServiceRegistrations
             case "SingleInstance":
                 for (
                     var receiver = (name.Parent as MemberAccessExpressionSyntax)?.Expression;
-                    receiver is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } link;
+                    receiver is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } chainedCall;
                     receiver = access.Expression
                 )
                 {
@@ -180,7 +180,7 @@ internal static class ServiceRegistrations
                             or "RegisterInstance"
                     )
                     {
-                        return link;
+                        return chainedCall;
                     }
                 }
 
@@ -197,7 +197,7 @@ internal static class ServiceRegistrations
         }
     }
 
-    private static (INamedTypeSymbol? Service, INamedTypeSymbol? Implementation) Types(
+    private static (INamedTypeSymbol? Service, INamedTypeSymbol? Implementation) GetRegisteredTypes(
         IEnumerable<ITypeSymbol> typeArguments,
         IEnumerable<IArgumentOperation> arguments
     )
@@ -207,33 +207,33 @@ internal static class ServiceRegistrations
         foreach (var type in typeArguments.OfType<INamedTypeSymbol>())
         {
             service ??= type;
-            implementation = Created(type) ?? implementation;
+            implementation = GetSourceClassOrNull(type) ?? implementation;
         }
 
         foreach (var argument in arguments)
         {
-            var value = argument.Value.Unwrapped();
+            var value = argument.Value.UnwrapConversions();
             if (value is ITypeOfOperation { TypeOperand: INamedTypeSymbol operand })
             {
                 service ??= operand;
-                implementation = Created(operand) ?? implementation;
+                implementation = GetSourceClassOrNull(operand) ?? implementation;
             }
             else if (value is IDelegateCreationOperation { Target: IAnonymousFunctionOperation lambda })
             {
-                implementation = Returned(lambda) ?? implementation;
+                implementation = GetFactoryResultType(lambda) ?? implementation;
             }
-            else if (value is IAnonymousFunctionOperation bare)
+            else if (value is IAnonymousFunctionOperation unconvertedLambda)
             {
-                implementation = Returned(bare) ?? implementation;
+                implementation = GetFactoryResultType(unconvertedLambda) ?? implementation;
             }
             else if (
                 value is IDelegateCreationOperation
                 {
-                    Target: IMethodReferenceOperation { Method.ReturnType: INamedTypeSymbol made }
+                    Target: IMethodReferenceOperation { Method.ReturnType: INamedTypeSymbol returnType }
                 }
             )
             {
-                implementation = Created(made) ?? implementation;
+                implementation = GetSourceClassOrNull(returnType) ?? implementation;
             }
             else if (
                 value.Type is INamedTypeSymbol
@@ -244,27 +244,27 @@ internal static class ServiceRegistrations
                 } instance
             )
             {
-                implementation = Created(instance) ?? implementation;
+                implementation = GetSourceClassOrNull(instance) ?? implementation;
             }
         }
 
         return (service, implementation);
     }
 
-    private static INamedTypeSymbol? Returned(IAnonymousFunctionOperation lambda)
+    private static INamedTypeSymbol? GetFactoryResultType(IAnonymousFunctionOperation lambda)
     {
         INamedTypeSymbol? found = null;
         foreach (var returned in lambda.Body.Descendants().OfType<IReturnOperation>())
         {
-            if (returned.ReturnedValue is { } value && value.Unwrapped().Type is INamedTypeSymbol type)
+            if (returned.ReturnedValue is { } value && value.UnwrapConversions().Type is INamedTypeSymbol type)
             {
-                found = Created(type) ?? found;
+                found = GetSourceClassOrNull(type) ?? found;
             }
         }
 
         return found;
     }
 
-    private static INamedTypeSymbol? Created(INamedTypeSymbol type) =>
+    private static INamedTypeSymbol? GetSourceClassOrNull(INamedTypeSymbol type) =>
         type is { TypeKind: TypeKind.Class, IsStatic: false } && type.Locations.Any(l => l.IsInSource) ? type : null;
 }

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Flow;
 internal sealed class SetupPaths(FactContext context, CancellationToken cancellationToken)
 {
     /// <summary>The simple names of the types that are used to set up a host, a container or a connection.</summary>
-    private static readonly string[] SetupTypes =
+    private static readonly string[] SetupTypeNames =
     [
         "IServiceCollection",
         "IHostApplicationBuilder",
@@ -22,34 +22,36 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         "ISignalRServerBuilder",
     ];
 
-    private readonly Dictionary<IMethodSymbol, IReadOnlyList<SetupPath>> _paths = new(SymbolsAcross.Comparer!);
-    private readonly Dictionary<IMethodSymbol, Owner> _owners = new(SymbolsAcross.Comparer!);
+    private readonly Dictionary<IMethodSymbol, IReadOnlyList<SetupPath>> _paths = new(CrossCompilationSymbolComparer.Instance!);
+    private readonly Dictionary<IMethodSymbol, SetupMethodOwner> _owners = new(CrossCompilationSymbolComparer.Instance!);
 
-    private enum Owner
+    private enum SetupMethodOwner
     {
         /// <summary>The method has no known callers.</summary>
-        Nobody,
+        None,
 
         /// <summary>Only other projects call the method, directly or through other setup methods.</summary>
-        Callers,
+        CallingProjects,
 
         /// <summary>The declaring project calls the method from code that is not a setup method.</summary>
-        Itself,
+        DeclaringProject,
     }
 
     /// <summary>
     /// Returns the selected nodes in the setup methods of referenced projects, once for each call path from this project. Nodes are
     /// selected by syntax before anything is bound.
     /// </summary>
-    public IEnumerable<(TNode Node, SetupPath Path)> Into<TNode>(Func<SyntaxTree, IEnumerable<TNode>> nodes)
+    public IEnumerable<(TNode Node, SetupPath Path)> FindInReferencedProjects<TNode>(
+        Func<SyntaxTree, IEnumerable<TNode>> selectNodes
+    )
         where TNode : SyntaxNode
     {
-        foreach (var library in context.Sources.Referenced)
+        foreach (var library in context.Sources.ReferencedCompilations)
         {
-            foreach (var node in library.SyntaxTrees.SelectMany(nodes))
+            foreach (var node in library.SyntaxTrees.SelectMany(selectNodes))
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                foreach (var path in SetupMethod(node) is { } method ? To(method) : [])
+                foreach (var path in GetEnclosingSetupMethod(node) is { } method ? GetPathsTo(method) : [])
                 {
                     yield return (node, path);
                 }
@@ -58,20 +60,21 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
     }
 
     /// <summary>Returns true if the node is outside any setup method, or in one that its own project calls.</summary>
-    public bool RunsOnItsOwn(SyntaxNode node) => SetupMethod(node) is not { } method || OwnerOf(method) == Owner.Itself;
+    public bool RunsIndependentlyOfOtherProjects(SyntaxNode node) =>
+        GetEnclosingSetupMethod(node) is not { } method || GetOwner(method) == SetupMethodOwner.DeclaringProject;
 
     /// <summary>Returns true if the facts at the node belong to the projects that call the enclosing setup method.</summary>
-    public bool IsTakenOver(SyntaxNode node) =>
-        context.Sources.Users.Count > 0
-        && SetupMethod(node) is { } method
-        && OwnerOf(method) != Owner.Itself
+    public bool BelongsToCallingProjects(SyntaxNode node) =>
+        context.Sources.ReferencingCompilations.Count > 0
+        && GetEnclosingSetupMethod(node) is { } method
+        && GetOwner(method) != SetupMethodOwner.DeclaringProject
         // An overload without callers is treated like the overloads that are called.
         && method
             .ContainingType.GetMembers(method.Name)
             .OfType<IMethodSymbol>()
-            .Any(overload => OwnerOf(overload) == Owner.Callers);
+            .Any(overload => GetOwner(overload) == SetupMethodOwner.CallingProjects);
 
-    private IReadOnlyList<SetupPath> To(IMethodSymbol method)
+    private IReadOnlyList<SetupPath> GetPathsTo(IMethodSymbol method)
     {
         if (_paths.TryGetValue(method, out var known))
         {
@@ -79,7 +82,7 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         }
 
         _paths.Add(method, []); // This placeholder ends the search if the method is recursive.
-        if (OwnerOf(method) == Owner.Itself)
+        if (GetOwner(method) == SetupMethodOwner.DeclaringProject)
         {
             return [];
         }
@@ -89,16 +92,16 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         {
             if (context.Compilation.ContainsSyntaxTree(call.Syntax.SyntaxTree))
             {
-                paths.Add(new SetupPath(call, CallArguments.None.With(call), DevelopmentOnly.Covers(call)));
+                paths.Add(new SetupPath(call, ArgumentBindings.None.WithCall(call), DevelopmentOnlyCode.IsDevelopmentOnly(call)));
             }
-            else if (SetupMethod(call.Syntax) is { } outer)
+            else if (GetEnclosingSetupMethod(call.Syntax) is { } outer)
             {
                 paths.AddRange(
-                    To(outer)
+                    GetPathsTo(outer)
                         .Select(p => new SetupPath(
                             p.Call,
-                            p.Arguments.With(call),
-                            p.IsDevelopmentOnly || DevelopmentOnly.Covers(call)
+                            p.Arguments.WithCall(call),
+                            p.IsDevelopmentOnly || DevelopmentOnlyCode.IsDevelopmentOnly(call)
                         ))
                 );
             }
@@ -107,19 +110,19 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         return _paths[method] = paths;
     }
 
-    private Owner OwnerOf(IMethodSymbol method)
+    private SetupMethodOwner GetOwner(IMethodSymbol method)
     {
         if (_owners.TryGetValue(method, out var known))
         {
             return known;
         }
 
-        _owners.Add(method, Owner.Nobody);
+        _owners.Add(method, SetupMethodOwner.None);
         var declaring =
             method.DeclaringSyntaxReferences.Length > 0
-                ? context.Sources.OwnerOf(method.DeclaringSyntaxReferences[0].SyntaxTree)
+                ? context.Sources.FindContainingCompilation(method.DeclaringSyntaxReferences[0].SyntaxTree)
                 : null;
-        var owner = Owner.Nobody;
+        var owner = SetupMethodOwner.None;
         foreach (var call in Callers.Get(context).FindInvocations(method, cancellationToken))
         {
             var callOwner = GetOwnerOfCall(call, declaring);
@@ -129,37 +132,38 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         return _owners[method] = owner;
     }
 
-    private Owner GetOwnerOfCall(IInvocationOperation call, Compilation? declaringProject)
+    private SetupMethodOwner GetOwnerOfCall(IInvocationOperation call, Compilation? declaringProject)
     {
         if (declaringProject?.ContainsSyntaxTree(call.Syntax.SyntaxTree) != true)
         {
-            return Owner.Callers;
+            return SetupMethodOwner.CallingProjects;
         }
 
-        return SetupMethod(call.Syntax) is { } outer ? OwnerOf(outer) : Owner.Itself;
+        return GetEnclosingSetupMethod(call.Syntax) is { } outer ? GetOwner(outer) : SetupMethodOwner.DeclaringProject;
     }
 
     /// <summary>Returns the enclosing method if it is a static or extension method that receives a setup type; otherwise null.</summary>
-    private IMethodSymbol? SetupMethod(SyntaxNode node)
+    private IMethodSymbol? GetEnclosingSetupMethod(SyntaxNode node)
     {
         if (node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method)
         {
             return null;
         }
 
-        var isSetupMethod = IsGiven(method.ParameterList)
+        var isSetupMethod = HasSetupTypeParameter(method.ParameterList)
             ? method.Modifiers.Any(SyntaxKind.StaticKeyword)
-            : IsGiven(method.ExtendedBy());
-        return isSetupMethod ? context.Model(method.SyntaxTree).GetDeclaredSymbol(method, cancellationToken) : null;
+            : HasSetupTypeParameter(method.GetExtensionBlockParameters());
+        return isSetupMethod ? context.GetSemanticModel(method.SyntaxTree).GetDeclaredSymbol(method, cancellationToken) : null;
     }
 
-    private static bool IsGiven(ParameterListSyntax? parameters) =>
-        parameters?.Parameters.Any(p => p.Type is { } type && TreeNames.NameOf(type) is { } name && SetupTypes.Contains(name))
-        == true;
+    private static bool HasSetupTypeParameter(ParameterListSyntax? parameters) =>
+        parameters?.Parameters.Any(p =>
+            p.Type is { } type && SyntaxNameIndex.GetSimpleName(type) is { } name && SetupTypeNames.Contains(name)
+        ) == true;
 }
 
 /// <summary>Represents one call path into a setup method.</summary>
 /// <param name="Call">The first call of the path, in the analyzed project.</param>
 /// <param name="Arguments">The arguments that the calls of the path pass.</param>
 /// <param name="IsDevelopmentOnly">True if one of the calls runs only in the Development environment.</param>
-internal sealed record SetupPath(IInvocationOperation Call, CallArguments Arguments, bool IsDevelopmentOnly);
+internal sealed record SetupPath(IInvocationOperation Call, ArgumentBindings Arguments, bool IsDevelopmentOnly);

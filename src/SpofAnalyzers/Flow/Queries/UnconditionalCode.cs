@@ -7,7 +7,7 @@ internal static class UnconditionalCode
     /// Returns true if no condition can skip the operation, in its method or in the chain of single callers up to the entry point. A
     /// lambda is assumed to be run by the method that receives it.
     /// </summary>
-    public static bool Contains(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public static bool AlwaysRuns(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         new FlowSearch<IOperation>([operation], site =>
             GetUnconditionalMethod(site) is { } method && Callers.Get(context).FindAll(method, cancellationToken) is [var only]
                 ? [only]
@@ -15,11 +15,15 @@ internal static class UnconditionalCode
         ).Any(site => GetUnconditionalMethod(site) is { } method && IsCalledByHost(method)) == true;
 
     /// <summary>Returns true if a condition inside the containing member decides whether the operation runs.</summary>
-    public static bool IsChosen(IOperation operation)
+    public static bool IsConditional(IOperation operation)
     {
-        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        for (
+            IOperation? ancestor = operation.Parent, child = operation;
+            ancestor is not null;
+            child = ancestor, ancestor = ancestor.Parent
+        )
         {
-            if (IsChoice(at, below) || (at is IBlockOperation block && MayLeaveBefore(block, below)))
+            if (IsConditionalBranch(ancestor, child) || (ancestor is IBlockOperation block && MayReturnBefore(block, child)))
             {
                 return true;
             }
@@ -30,22 +34,22 @@ internal static class UnconditionalCode
 
     /// <summary>Returns the method that always runs the operation when it is called, or null.</summary>
     private static IMethodSymbol? GetUnconditionalMethod(IOperation operation) =>
-        IsChosen(operation) || operation.Ancestors().Any(a => a is ILocalFunctionOperation)
+        IsConditional(operation) || operation.GetAncestors().Any(a => a is ILocalFunctionOperation)
             ? null
             : operation.GetEnclosingMember() as IMethodSymbol;
 
-    private static bool IsChoice(IOperation at, IOperation below) =>
-        at switch
+    private static bool IsConditionalBranch(IOperation parent, IOperation child) =>
+        parent switch
         {
-            IConditionalOperation conditional => below != conditional.Condition,
-            ICoalesceOperation coalesce => below != coalesce.Value,
+            IConditionalOperation conditional => child != conditional.Condition,
+            ICoalesceOperation coalesce => child != coalesce.Value,
             ISwitchCaseOperation or ISwitchExpressionArmOperation or ICatchClauseOperation or ICoalesceAssignmentOperation =>
                 true,
             _ => false,
         };
 
     /// <summary>Returns true if a conditional <c>return</c> precedes the statement. A check that throws does not count.</summary>
-    private static bool MayLeaveBefore(IBlockOperation block, IOperation statement)
+    private static bool MayReturnBefore(IBlockOperation block, IOperation statement)
     {
         foreach (var before in block.Operations)
         {
@@ -54,7 +58,10 @@ internal static class UnconditionalCode
                 return false;
             }
 
-            if (before is IConditionalOperation or ISwitchOperation && before.InThisFunction().Any(o => o is IReturnOperation))
+            if (
+                before is IConditionalOperation or ISwitchOperation
+                && before.GetOperationsInSameFunction().Any(o => o is IReturnOperation)
+            )
             {
                 return true;
             }

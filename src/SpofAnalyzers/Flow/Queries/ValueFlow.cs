@@ -6,8 +6,8 @@ internal static class ValueFlow
     /// <summary>Resolves a value to its text or configuration key. An unknown result carries the reason.</summary>
     public static AddressFact ResolveAddress(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
-        var fact = new AddressWalk(context, cancellationToken).Follow(value);
-        return fact.Source == AddressSource.Literal && IsLogicalName(fact.Text)
+        var fact = new AddressTracer(context, cancellationToken).Trace(value);
+        return fact.Source == AddressSource.Literal && IsServiceDiscoveryName(fact.Text)
             ? fact with
             {
                 Source = AddressSource.ServiceDiscovery,
@@ -21,15 +21,15 @@ internal static class ValueFlow
         string property,
         FactContext context,
         CancellationToken cancellationToken
-    ) => new AddressWalk(context, cancellationToken).FollowMember(options, property);
+    ) => new AddressTracer(context, cancellationToken).TraceOptionsMember(options, property);
 
     /// <summary>Returns the text of a value, or null if a part of it is not constant.</summary>
     public static string? GetText(IOperation value, FactContext context, CancellationToken cancellationToken) =>
-        new AddressWalk(context, cancellationToken).FullText(value);
+        new AddressTracer(context, cancellationToken).ResolveConstantString(value);
 
     /// <summary>Returns the path of a configuration section: "" for the root, or null if it is unknown.</summary>
     public static string? GetSection(IOperation value, FactContext context, CancellationToken cancellationToken) =>
-        new AddressWalk(context, cancellationToken).Section(value);
+        new AddressTracer(context, cancellationToken).ResolveSection(value);
 
     /// <summary>
     /// Returns the expressions that a value may directly come from: the arms of a choice, the values of a variable, or the results of a
@@ -37,37 +37,41 @@ internal static class ValueFlow
     /// </summary>
     public static IEnumerable<IOperation> GetSources(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
-        IEnumerable<IOperation> sources = value.Core() switch
+        IEnumerable<IOperation> sources = value.UnwrapConversionsAndAwaits() switch
         {
             IConditionalOperation { Type: not null, WhenFalse: { } whenFalse } choice => [choice.WhenTrue, whenFalse],
             ISwitchExpressionOperation choice => choice.Arms.Select(a => a.Value),
             ICoalesceOperation coalesce => [coalesce.Value, coalesce.WhenNull],
             ICoalesceAssignmentOperation coalesce => [coalesce.Target, coalesce.Value],
             ISimpleAssignmentOperation assignment => [assignment.Value],
-            IConditionalAccessInstanceOperation instance when instance.Accessed() is { } accessed => [accessed],
+            IConditionalAccessInstanceOperation instance when instance.GetConditionalAccessReceiver() is { } accessed =>
+            [
+                accessed,
+            ],
             IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ImplicitReceiver } receiver => receiver
-                .Ancestors()
+                .GetAncestors()
                 .OfType<IObjectCreationOperation>()
                 .Take(1),
-            ILocalReferenceOperation local => LocalWrites.GetAll(local),
+            ILocalReferenceOperation local => LocalWrites.GetAllValues(local),
             IPropertyReferenceOperation { Property: { Name: "Value", ContainingType.Name: "Lazy" }, Instance: { } lazy } =>
                 GetLazyResults(lazy, context, cancellationToken),
             IMemberReferenceOperation { Member: IFieldSymbol or IPropertySymbol } reference => MemberWrites
-                .WritesInCompilation(context)
+                .Get(context)
                 .GetValues(reference.Member.OriginalDefinition, cancellationToken),
             IInvocationOperation call when Callees.Get(context).FindBody(call.TargetMethod, cancellationToken) is { } body =>
-                SourceBodies.Returned(body),
+                SourceOperations.GetReturnedValues(body),
             _ => [],
         };
         return sources
-            .Select(s => s.Core())
+            .Select(s => s.UnwrapConversionsAndAwaits())
             .Where(s => s is not (IThrowOperation or { ConstantValue: { HasValue: true, Value: null } }));
     }
 
     /// <summary>Returns the only source of a value, or null if it has none or several. A member that can be overridden has none.</summary>
     public static IOperation? GetOnlySource(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
-        var member = (value.Core() as IInvocationOperation)?.TargetMethod ?? (value.Core() as IMemberReferenceOperation)?.Member;
+        var member = (value.UnwrapConversionsAndAwaits() as IInvocationOperation)?.TargetMethod
+            ?? (value.UnwrapConversionsAndAwaits() as IMemberReferenceOperation)?.Member;
         if (
             member
             is { IsVirtual: true }
@@ -91,18 +95,21 @@ internal static class ValueFlow
         Func<IOperation, bool> isOrigin,
         FactContext context,
         CancellationToken cancellationToken
-    ) => new(values.Select(v => v.Core()), value => isOrigin(value) ? [] : GetSources(value, context, cancellationToken));
+    ) =>
+        new(values.Select(v => v.UnwrapConversionsAndAwaits()), value =>
+            isOrigin(value) ? [] : GetSources(value, context, cancellationToken)
+        );
 
     /// <summary>Searches all operations that a value is built from: its operands, their sources, and the results of delegates.</summary>
-    public static FlowSearch<IOperation> SearchParts(
+    public static FlowSearch<IOperation> SearchSubexpressions(
         IOperation value,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
         new([value], part =>
             part is IMethodReferenceOperation
-            && SourceBodies.BodiesInCompilation(context).OfDelegate(part, cancellationToken) is { } body
-                ? SourceBodies.Returned(body)
+            && SourceOperations.Get(context).GetDelegateBody(part, cancellationToken) is { } body
+                ? SourceOperations.GetReturnedValues(body)
                 : part.ChildOperations.Concat(GetSources(part, context, cancellationToken))
         );
 
@@ -115,7 +122,7 @@ internal static class ValueFlow
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        value.User() switch
+        value.GetParentSkippingConversions() switch
         {
             IVariableInitializerOperation { Parent: IVariableDeclaratorOperation variable } => FindReads(variable.Symbol, value),
             ISimpleAssignmentOperation { Target: ILocalReferenceOperation target } when target != value => FindReads(
@@ -130,7 +137,7 @@ internal static class ValueFlow
     public static IReadOnlyList<IOperation> FindReads(ILocalSymbol local, IOperation place) =>
         [
             .. place
-                .Root()
+                .GetRootOperation()
                 .Descendants()
                 .OfType<ILocalReferenceOperation>()
                 .Where(r =>
@@ -141,10 +148,10 @@ internal static class ValueFlow
     /// <summary>Returns the values that a file path is joined from, in order, or null if there are too many to follow.</summary>
     public static IReadOnlyList<IOperation>? SplitPath(IOperation path, FactContext context, CancellationToken cancellationToken)
     {
-        var search = new FlowSearch<IOperation>([path.Core()], part =>
-            GetPathOperands(part, context, cancellationToken).Select(o => o.Core())
+        var search = new FlowSearch<IOperation>([path.UnwrapConversionsAndAwaits()], part =>
+            GetPathOperands(part, context, cancellationToken).Select(o => o.UnwrapConversionsAndAwaits())
         );
-        var parts = search.GetEnds().ToList();
+        var parts = search.GetLeaves().ToList();
         return search.IsCutShort ? null : parts;
     }
 
@@ -155,11 +162,11 @@ internal static class ValueFlow
     ) =>
         GetSources(lazy, context, cancellationToken)
             .OfType<IObjectCreationOperation>()
-            .Select(creation => creation.Arguments.Argument("valueFactory"))
+            .Select(creation => creation.Arguments.FindArgument("valueFactory"))
             .OfType<IOperation>()
-            .Select(factory => SourceBodies.BodiesInCompilation(context).OfDelegate(factory, cancellationToken))
+            .Select(factory => SourceOperations.Get(context).GetDelegateBody(factory, cancellationToken))
             .OfType<IOperation>()
-            .SelectMany(SourceBodies.Returned);
+            .SelectMany(SourceOperations.GetReturnedValues);
 
     private static IEnumerable<IOperation> GetPathOperands(
         IOperation path,
@@ -172,7 +179,9 @@ internal static class ValueFlow
             IInvocationOperation
             {
                 TargetMethod: { Name: "Combine" or "Join" or "GetFullPath", ContainingType.Name: "Path" }
-            } join => join.Arguments.SelectMany(a => WrittenLists.Elements(a.Value.Core()) ?? [a.Value]),
+            } join => join.Arguments.SelectMany(a =>
+                CollectionLiterals.GetElements(a.Value.UnwrapConversionsAndAwaits()) ?? [a.Value]
+            ),
             ICoalesceOperation choice => [choice.Value],
             IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum => [sum.LeftOperand, sum.RightOperand],
             IInterpolatedStringOperation text => text.Parts.Select(p => p.ChildOperations.First()),
@@ -183,16 +192,17 @@ internal static class ValueFlow
     /// Returns true for a URI that service discovery or the platform resolves: its scheme lists alternatives (<c>https+http</c>), or
     /// its host is a single label.
     /// </summary>
-    private static bool IsLogicalName(string? text)
+    private static bool IsServiceDiscoveryName(string? text)
     {
-        if (text is null || UriText.Parse(text) is not { Endpoints: { Count: > 0 } endpoints })
+        if (text is null || UriEndpointParser.Parse(text) is not { Endpoints: { Count: > 0 } endpoints })
         {
             return false;
         }
 
         return endpoints.All(e =>
             (e.Scheme?.IndexOf('+') > 0 && e.Scheme.StartsWith("http", StringComparison.Ordinal))
-            || HostClassifier.Classify(HostText.WithoutEndpointName(e.Host), HostContext.Empty).Class == HostClass.SingleLabel
+            || HostClassifier.Classify(HostPortParser.RemoveEndpointName(e.Host), HostClassifierOptions.Empty).Class
+                == HostClass.SingleLabel
         );
     }
 }

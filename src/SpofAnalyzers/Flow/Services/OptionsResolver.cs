@@ -4,23 +4,23 @@ namespace SpofAnalyzers.Flow;
 internal sealed class OptionsResolver(CallGraph graph)
 {
     /// <summary>The accessor that creates the options again for each request.</summary>
-    private const string Snapshot = "IOptionsSnapshot";
+    private const string SnapshotInterfaceName = "IOptionsSnapshot";
 
-    private static readonly HashSet<string> Accessors = ["IOptions", Snapshot, "IOptionsMonitor"];
+    private static readonly HashSet<string> AccessorInterfaceNames = ["IOptions", SnapshotInterfaceName, "IOptionsMonitor"];
 
-    private readonly List<(ClosedType Type, string Name, Call Call)> _steps = [];
+    private readonly List<(ClosedType Type, string Name, EvaluatedCall Call)> _configurationSteps = [];
     private readonly Dictionary<(ClosedType, string), CallNode> _options = [];
-    private readonly Dictionary<(ClosedType, Setting), Instance> _bound = [];
+    private readonly Dictionary<(ClosedType, Setting), Instance> _boundObjects = [];
 
-    public static bool IsAccessor(ClosedType type) =>
-        !type.IsSource && Accessors.Contains(type.Name) && type.Arguments.Length == 1;
+    public static bool IsOptionsAccessor(ClosedType type) =>
+        !type.IsSource && AccessorInterfaceNames.Contains(type.Name) && type.Arguments.Length == 1;
 
     /// <summary>Returns an object whose properties are the values of a section.</summary>
     public Instance GetBoundObject(ClosedType type, Setting section) =>
-        _bound.GetOrAdd((type, section), _ => new(type) { Section = section with { IsSection = true }, IsExact = true });
+        _boundObjects.GetOrAdd((type, section), _ => new(type) { Section = section with { IsSection = true }, IsExact = true });
 
     /// <summary>Records the calls that configure options. Returns null for other calls.</summary>
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Name == "Create" && call.ReceiverType?.Name == "Options")
         {
@@ -43,39 +43,39 @@ internal sealed class OptionsResolver(CallGraph graph)
             return null;
         }
 
-        _steps.Add((type, declaration[0].AsString ?? "", call));
+        _configurationSteps.Add((type, declaration[0].AsString ?? "", call));
         _options.Clear();
         return call.Receiver;
     }
 
     /// <summary>Evaluates a member of <c>IOptions</c>, <c>IOptionsSnapshot</c> or <c>IOptionsMonitor</c>; null for other calls.</summary>
-    public Value? Access(Call call, CallScope scope)
+    public Value? EvaluateAccessorCall(EvaluatedCall call, CallScope scope)
     {
         var accessor = (call.Receiver as Instance)?.Type ?? call.ReceiverType;
-        if (accessor is null || !IsAccessor(accessor) || call.Name is not ("Value" or "CurrentValue" or "Get"))
+        if (accessor is null || !IsOptionsAccessor(accessor) || call.Name is not ("Value" or "CurrentValue" or "Get"))
         {
             return null;
         }
 
         var type = accessor.Arguments[0];
         var name = call.Name == "Get" ? call[0] : new Constant("");
-        var creator = scope.AsCallback();
-        if (accessor.Name != Snapshot)
+        var creator = scope.WithCallbackMode();
+        if (accessor.Name != SnapshotInterfaceName)
         {
-            creator = creator.LimitTo(Need.Start, "it is used only when the options are first created");
+            creator = creator.WithMaxStrength(CallDependencyStrength.Start, "it is used only when the options are first created");
         }
 
-        return name.Map(option => type.IsSource && option.AsString is { } text ? Get(type, text, creator) : Value.Unknown);
+        return name.Map(option => type.IsSource && option.AsString is { } text ? GetOptions(type, text, creator) : Value.Unknown);
     }
 
     /// <summary>Returns the named options, and adds a call-graph edge to the code that populates them.</summary>
-    private Value Get(ClosedType type, string name, CallScope caller)
+    private Value GetOptions(ClosedType type, string name, CallScope caller)
     {
         if (!_options.TryGetValue((type, name), out var node))
         {
             var scope = graph.CreateScope(caller.Location) with { StartupCondition = Condition.True };
             _options[(type, name)] = node = scope.Node;
-            node.Result = Create(type, name, scope);
+            node.Result = CreateOptions(type, name, scope);
         }
 
         if (node.Edges.Count > 0)
@@ -86,20 +86,20 @@ internal sealed class OptionsResolver(CallGraph graph)
         return node.Result;
     }
 
-    private Value Create(ClosedType type, string name, CallScope scope)
+    private Value CreateOptions(ClosedType type, string name, CallScope scope)
     {
         // Code that was not evaluated can configure the class, so its defaults prove nothing.
-        var steps = _steps.FindAll(step => step.Type == type && step.Name == name);
+        var steps = _configurationSteps.FindAll(step => step.Type == type && step.Name == name);
         var setups = graph.Types.GetHandlers("IConfigureOptions", type).Where(_ => name.Length == 0).ToList();
         if (steps.Count == 0 && setups.Count == 0)
         {
             return Value.Unknown;
         }
 
-        var options = graph.Dispatcher.Construct(new(CallKind.Construction, type.Name, scope.Location), type, scope);
+        var options = graph.Dispatcher.ConstructInstance(new(CallKind.Construction, type.Name, scope.Location), type, scope);
         options.IsPinned = true;
         var isPostConfigure = steps.ToLookup(step => step.Call.Name == "PostConfigure", step => step.Call);
-        ApplyAll(isPostConfigure[false], options, scope);
+        ApplyConfigurationSteps(isPostConfigure[false], options, scope);
         foreach (var setup in setups)
         {
             scope.CallByName(graph.Services.Activate(setup, scope), "Configure", (parameter, _) =>
@@ -107,27 +107,27 @@ internal sealed class OptionsResolver(CallGraph graph)
             );
         }
 
-        ApplyAll(isPostConfigure[true], options, scope);
+        ApplyConfigurationSteps(isPostConfigure[true], options, scope);
         return options;
     }
 
-    private static void ApplyAll(IEnumerable<Call> calls, Instance options, CallScope scope)
+    private static void ApplyConfigurationSteps(IEnumerable<EvaluatedCall> calls, Instance options, CallScope scope)
     {
         foreach (var call in calls)
         {
-            Apply(call, options, scope with { StartupCondition = call.Condition });
+            ApplyConfigurationStep(call, options, scope with { StartupCondition = call.Condition });
         }
     }
 
-    private static void Apply(Call call, Instance options, CallScope scope)
+    private static void ApplyConfigurationStep(EvaluatedCall call, Instance options, CallScope scope)
     {
         var source =
             call.Name == "BindConfiguration" && call[0].AsString is { } key
                 ? new Setting(key)
-                : call.Values.OfType<Setting>().FirstOrDefault();
+                : call.ArgumentValues.OfType<Setting>().FirstOrDefault();
         if (source is not null)
         {
-            Heap.Bind(options, source);
+            AbstractHeap.BindConfigurationSection(options, source);
         }
         else if (call.Callback is { } callback)
         {
@@ -135,7 +135,7 @@ internal sealed class OptionsResolver(CallGraph graph)
         }
         else if (call.Arguments.Any(argument => ConfigurationIntrinsics.IsConfiguration(argument.Type)))
         {
-            Heap.Bind(options, Setting.Root);
+            AbstractHeap.BindConfigurationSection(options, Setting.Root);
         }
         else
         {

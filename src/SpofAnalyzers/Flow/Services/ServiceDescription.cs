@@ -17,7 +17,7 @@ internal enum RegistrationKind
 /// <summary>A service descriptor.</summary>
 /// <param name="Service">The service type. It has unbound type parameters if the registration is an open generic.</param>
 /// <param name="Call">The call that adds it, with its condition.</param>
-internal sealed record ServiceDescription(ClosedType Service, Call Call) : Value
+internal sealed record ServiceDescription(ClosedType Service, EvaluatedCall Call) : Value
 {
     public RegistrationKind Kind { get; init; }
 
@@ -36,7 +36,7 @@ internal sealed record ServiceDescription(ClosedType Service, Call Call) : Value
     public List<Value> Arguments { get; } = [];
 
     /// <summary>The calls that configure the <c>HttpClient</c> of a typed client; null for other services.</summary>
-    public IReadOnlyList<Call>? HttpRegistrations { get; init; }
+    public IReadOnlyList<EvaluatedCall>? HttpRegistrations { get; init; }
 
     public bool IsOpenGeneric => Service.Arguments.Any(argument => argument.IsParameter);
 }

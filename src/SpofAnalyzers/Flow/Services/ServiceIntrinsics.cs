@@ -3,22 +3,26 @@ namespace SpofAnalyzers.Flow;
 /// <summary>The registration and resolution methods of Microsoft.Extensions.DependencyInjection, Scrutor and Autofac.</summary>
 internal sealed class ServiceIntrinsics : IIntrinsic
 {
-    public const string HostedService = "Microsoft.Extensions.Hosting.IHostedService";
+    public const string HostedServiceTypeName = "Microsoft.Extensions.Hosting.IHostedService";
 
-    public static string[] Lifetimes { get; } = ["Singleton", "Scoped", "Transient"];
+    public static string[] LifetimeNames { get; } = ["Singleton", "Scoped", "Transient"];
 
     /// <summary>The names of the methods that register a service with a lifetime.</summary>
     public static HashSet<string> RegistrationNames { get; } =
-    [.. from prefix in new[] { "Add", "TryAdd", "AddKeyed", "TryAddKeyed" } from lifetime in Lifetimes select prefix + lifetime];
+    [
+        .. from prefix in new[] { "Add", "TryAdd", "AddKeyed", "TryAddKeyed" }
+        from lifetime in LifetimeNames
+        select prefix + lifetime,
+    ];
 
-    public Value? Evaluate(Call call, CallScope scope)
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Construction)
         {
-            return call.Name == "ServiceDescriptor" ? Describe(call, scope) : null;
+            return call.Name == "ServiceDescriptor" ? ReadDescriptor(call, scope) : null;
         }
 
-        if (scope.Graph.Services.Options.Access(call, scope) is { } options)
+        if (scope.Graph.Services.Options.EvaluateAccessorCall(call, scope) is { } options)
         {
             return options;
         }
@@ -31,20 +35,24 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         return Resolve(call, scope) ?? scope.Graph.Services.Options.Evaluate(call, scope) ?? Register(call, scope);
     }
 
-    private static Value? Resolve(Call call, CallScope scope)
+    private static Value? Resolve(EvaluatedCall call, CallScope scope)
     {
         var services = scope.Graph.Services;
         var key = call.Name.Contains("Keyed") && !call.Arguments.IsEmpty ? call.Arguments.Last().Value : null;
         return call.Name switch
         {
-            "GetService" or "GetKeyedService" or "ResolveOptional" => ForEachType(call, scope, (type, inner) =>
+            "GetService" or "GetKeyedService" or "ResolveOptional" => ResolveEachRequestedType(call, scope, (type, inner) =>
                 services.Resolve(type, inner, key, isOptional: true)
             ),
-            "GetRequiredService" or "GetRequiredKeyedService" or "ResolveKeyed" => ForEachType(call, scope, (type, inner) =>
-                services.Resolve(type, inner, key)
+            "GetRequiredService" or "GetRequiredKeyedService" or "ResolveKeyed" => ResolveEachRequestedType(
+                call,
+                scope,
+                (type, inner) => services.Resolve(type, inner, key)
             ),
-            "Resolve" when call.GetNamedTypes().Any() => ForEachType(call, scope, (type, inner) => services.Resolve(type, inner)),
-            "GetServices" or "GetKeyedServices" => ForEachType(call, scope, (type, inner) =>
+            "Resolve" when call.GetNamedTypes().Any() => ResolveEachRequestedType(call, scope, (type, inner) =>
+                services.Resolve(type, inner)
+            ),
+            "GetServices" or "GetKeyedServices" => ResolveEachRequestedType(call, scope, (type, inner) =>
                 services.ResolveAll(type, inner, key)
             ),
             "CreateInstance" or "GetServiceOrCreateInstance" when call.ReceiverType?.Name == "ActivatorUtilities" => Activate(
@@ -57,49 +65,53 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         };
     }
 
-    private static Value ForEachType(Call call, CallScope scope, Func<ClosedType, CallScope, Value> resolve)
+    private static Value ResolveEachRequestedType(EvaluatedCall call, CallScope scope, Func<ClosedType, CallScope, Value> resolve)
     {
-        var types = call.TypeArguments is [var written]
-            ? new TypeValue(written)
-            : call.Values.FirstOrDefault(HasType) ?? Value.Unknown;
-        return scope.ForEach(types, (type, inner) =>
+        var types = call.TypeArguments is [var typeArgument]
+            ? new TypeValue(typeArgument)
+            : call.ArgumentValues.FirstOrDefault(HasType) ?? Value.Unknown;
+        return scope.EvaluateForEachAlternative(types, (type, inner) =>
             type is TypeValue { Type.IsParameter: false } known ? resolve(known.Type, inner) : Value.Unknown
         );
 
         static bool HasType(Value value) => value.GetOptions().Any(option => option.Value is TypeValue);
     }
 
-    private static Value Activate(Call call, CallScope scope)
+    private static Value Activate(EvaluatedCall call, CallScope scope)
     {
-        var given = (call.Arguments.LastOrDefault()?.Value as Instance)?.Elements?.ConvertAll(element => element.Value) ?? [];
-        return ForEachType(call, scope, (type, inner) =>
-            given.Count == 0 ? scope.Graph.Services.Activate(type, inner) : scope.Graph.Services.Construct(type, given, inner)
+        var explicitArguments = (call.Arguments.LastOrDefault()?.Value as Instance)?.Elements?.ConvertAll(element =>
+            element.Value
+        ) ?? [];
+        return ResolveEachRequestedType(call, scope, (type, inner) =>
+            explicitArguments.Count == 0
+                ? scope.Graph.Services.Activate(type, inner)
+                : scope.Graph.Services.Construct(type, explicitArguments, inner)
         );
     }
 
-    private static Value? Register(Call call, CallScope scope)
+    private static Value? Register(EvaluatedCall call, CallScope scope)
     {
         var kind = call.Name.StartsWith("TryAdd", StringComparison.Ordinal) ? RegistrationKind.TryAdd : RegistrationKind.Add;
         switch (call.Name)
         {
             case var name when RegistrationNames.Contains(name):
-                return Add(Describe(call, scope), kind, call, scope);
+                return AddDescriptors(ReadDescriptor(call, scope), kind, call, scope);
             case "Decorate" or "TryDecorate":
-                return Add(Describe(call, scope), RegistrationKind.Decorate, call, scope);
+                return AddDescriptors(ReadDescriptor(call, scope), RegistrationKind.Decorate, call, scope);
             case "RemoveAll" when call.ReceiverType?.Name == "IServiceCollection":
-                return Add(Describe(call, scope), RegistrationKind.Remove, call, scope);
+                return AddDescriptors(ReadDescriptor(call, scope), RegistrationKind.Remove, call, scope);
             case "AddHostedService":
-                var hosted = Describe(call, scope)
+                var hosted = ReadDescriptor(call, scope)
                     .Map(value =>
                         value is ServiceDescription own
                             ? own with
                             {
-                                Service = scope.Types.GetByName(HostedService),
+                                Service = scope.Types.GetByName(HostedServiceTypeName),
                                 IsSingleton = true,
                             }
                             : value
                     );
-                return Add(hosted, kind, call, scope);
+                return AddDescriptors(hosted, kind, call, scope);
             case "Add"
             or "TryAdd"
             or "TryAddEnumerable"
@@ -107,27 +119,37 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             or "Insert" when GetDescriptors(call, scope) is [_, ..] descriptors:
                 kind = call.Name == "TryAddEnumerable" ? RegistrationKind.Add : kind;
                 descriptors.ForEach(descriptor =>
-                    Add(descriptor.Value, kind, call with { Condition = call.Condition.And(descriptor.Condition) }, scope)
+                    AddDescriptors(
+                        descriptor.Value,
+                        kind,
+                        call with
+                        {
+                            Condition = call.Condition.And(descriptor.Condition),
+                        },
+                        scope
+                    )
                 );
                 return call.Receiver;
             case "AddDbContext" or "AddDbContextPool" when call.TypeArguments is [var contract, var context]:
                 scope.Graph.Services.Add(new(contract, call) { Implementation = context });
                 return null;
             default:
-                return call.ReceiverType?.Name == "ServiceDescriptor" ? Describe(call, scope) : RegisterWithAutofac(call, scope);
+                return call.ReceiverType?.Name == "ServiceDescriptor"
+                    ? ReadDescriptor(call, scope)
+                    : RegisterWithAutofac(call, scope);
         }
     }
 
-    private static List<Element> GetDescriptors(Call call, CallScope scope) =>
+    private static List<Element> GetDescriptors(EvaluatedCall call, CallScope scope) =>
         [
             .. call
-                .Values.SelectMany(value =>
+                .ArgumentValues.SelectMany(value =>
                     value is Instance ? CollectionIntrinsics.GetElements(value, scope) : [new Element(value, Condition.True)]
                 )
                 .Where(element => element.Value is ServiceDescription),
         ];
 
-    private static Value Add(Value descriptors, RegistrationKind kind, Call call, CallScope scope)
+    private static Value AddDescriptors(Value descriptors, RegistrationKind kind, EvaluatedCall call, CallScope scope)
     {
         foreach (var (value, condition) in descriptors.GetOptions())
         {
@@ -147,7 +169,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
     }
 
     /// <summary>Reads the service, implementation, factory, instance and key from the arguments of a registration.</summary>
-    private static Value Describe(Call call, CallScope scope)
+    private static Value ReadDescriptor(EvaluatedCall call, CallScope scope)
     {
         var arguments = call
             .Arguments.Where(argument => argument.Value is not EnumMember || call.Name.Contains("Keyed"))
@@ -155,8 +177,9 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         var key = call.Name.Contains("Keyed") ? FindKey(call) : null;
         arguments.Remove(key!);
         var isSingleton =
-            call.Name.EndsWith("Singleton", StringComparison.Ordinal) || call.Values.Contains(new EnumMember("Singleton"));
-        var typeArguments = arguments.FindAll(IsType);
+            call.Name.EndsWith("Singleton", StringComparison.Ordinal)
+            || call.ArgumentValues.Contains(new EnumMember("Singleton"));
+        var typeArguments = arguments.FindAll(IsTypeArgument);
         var source = arguments.Except(typeArguments).FirstOrDefault();
         List<Value> types =
         [
@@ -197,18 +220,18 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         }
     }
 
-    private static bool IsType(Argument argument) =>
+    private static bool IsTypeArgument(EvaluatedArgument argument) =>
         argument.Type?.Name is nameof(Type) or "TypeInfo" || argument.Value is TypeValue;
 
     /// <summary>Returns the key of a keyed registration. It follows the service type, and it can be a type itself.</summary>
-    private static Argument? FindKey(Call call)
+    private static EvaluatedArgument? FindKey(EvaluatedCall call)
     {
-        var hasServiceArgument = call is { TypeArguments.IsEmpty: true, Arguments: [var first, ..] } && IsType(first);
+        var hasServiceArgument = call is { TypeArguments.IsEmpty: true, Arguments: [var first, ..] } && IsTypeArgument(first);
         return call.Arguments.FirstOrDefault(argument => argument.Position == (hasServiceArgument ? 1 : 0));
     }
 
     /// <summary>Returns the type that the compiler would infer for an unbound registration of a factory or an instance.</summary>
-    private static ClosedType? InferServiceType(Argument? source, CallScope scope) =>
+    private static ClosedType? InferServiceType(EvaluatedArgument? source, CallScope scope) =>
         source?.Value switch
         {
             Closure factory => scope.Types.Close(factory.Method.ReturnType, factory.Types)
@@ -217,7 +240,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             _ => source?.Type,
         };
 
-    private static Value? RegisterWithAutofac(Call call, CallScope scope)
+    private static Value? RegisterWithAutofac(EvaluatedCall call, CallScope scope)
     {
         if (call.Receiver is ServiceDescription component)
         {
@@ -230,7 +253,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             {
                 "As" => call.GetNamedTypes()
                     .Concat(
-                        call.Values.SelectMany(value => CollectionIntrinsics.GetElements(value, scope))
+                        call.ArgumentValues.SelectMany(value => CollectionIntrinsics.GetElements(value, scope))
                             .Select(e => (e.Value as TypeValue)?.Type)
                             .OfType<ClosedType>()
                     ),
@@ -262,8 +285,8 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             return null;
         }
 
-        var registration = Describe(call, scope);
-        Add(registration, RegistrationKind.Add, call, scope);
+        var registration = ReadDescriptor(call, scope);
+        AddDescriptors(registration, RegistrationKind.Add, call, scope);
         return registration;
     }
 }

@@ -17,17 +17,17 @@ internal sealed class ServiceResolver(CallGraph graph)
     public static Value? GetKey(ISymbol parameter, CallGraph graph) =>
         parameter
             .GetAttributes()
-            .FirstOrDefault(a => a.ApplicationSyntaxReference is not null && a.Is("FromKeyedServices"))
+            .FirstOrDefault(a => a.ApplicationSyntaxReference is not null && a.IsOrDerivesFrom("FromKeyedServices"))
             ?.ToCall(graph)[0];
 
     public void Add(ServiceDescription registration)
     {
-        _registrations.GetOrNew(registration.Service.Name).Add(registration);
+        _registrations.GetOrAddNew(registration.Service.Name).Add(registration);
         _objects.Clear();
     }
 
     /// <summary>Simplifies the conditions of all registrations, given that the host has started.</summary>
-    public void Assume(Condition hostCondition)
+    public void AssumeHostStarted(Condition hostCondition)
     {
         foreach (var list in _registrations.Values.Where(_ => !hostCondition.IsTrue))
         {
@@ -42,12 +42,12 @@ internal sealed class ServiceResolver(CallGraph graph)
     public bool IsRegistered(ClosedType type) =>
         _registrations.TryGetValue(type.Name, out var all) && all.Exists(r => r.Service.Matches(type));
 
-    /// <summary>Returns true if <see cref="Infer"/> knows more about a library type than its name.</summary>
-    public bool CanInfer(ClosedType type) =>
+    /// <summary>Returns true if <see cref="InferValue"/> knows more about a library type than its name.</summary>
+    public bool CanInferValue(ClosedType type) =>
         ConfigurationIntrinsics.IsConfiguration(type) || IsRegistered(type) || graph.Dependencies.FindByType(type) is not null;
 
     /// <summary>Returns the possible values of an unknown expression, based on its static type.</summary>
-    public Value Infer(ClosedType type, CallScope scope)
+    public Value InferValue(ClosedType type, CallScope scope)
     {
         if (
             IsRegistered(type)
@@ -58,7 +58,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             return Resolve(type, scope);
         }
 
-        return CreateBuiltIn(type, null)
+        return CreateConfigurationOrClient(type, null)
             ?? (IsImplementedInSource(type) ? graph.Types.GetPlaceholder(type, isExact: false) : Value.Unknown);
     }
 
@@ -77,7 +77,9 @@ internal sealed class ServiceResolver(CallGraph graph)
             }
 
             var value =
-                registrations.Count == 0 ? ResolveUnregistered(type, key, inner) : Select(type, registrations, isOptional, inner);
+                registrations.Count == 0
+                    ? ResolveUnregistered(type, key, inner)
+                    : ResolveLastRegistration(type, registrations, isOptional, inner);
 
             // The result of a factory that could not be evaluated is one of the implementations.
             var isAbstract = registrations.Count > 0 && !type.IsConcrete && !type.IsSystem;
@@ -88,7 +90,7 @@ internal sealed class ServiceResolver(CallGraph graph)
                     return option;
                 }
 
-                return CreateBuiltIn(type, key) ?? (isAbstract ? ResolveUnregistered(type, key, inner) : option);
+                return CreateConfigurationOrClient(type, key) ?? (isAbstract ? ResolveUnregistered(type, key, inner) : option);
             });
         });
 
@@ -125,7 +127,7 @@ internal sealed class ServiceResolver(CallGraph graph)
                         registration.Kind == RegistrationKind.Add || (registration.Kind == RegistrationKind.TryAdd && index == 0)
                 )
                 .Select(registration =>
-                    (registration, Create(registration, type, null, scope.When(registration.Call.Condition)))
+                    (registration, CreateService(registration, type, null, scope.WithCondition(registration.Call.Condition)))
                 ),
         ];
     }
@@ -134,34 +136,34 @@ internal sealed class ServiceResolver(CallGraph graph)
     public Value Activate(ClosedType type, CallScope scope) => GetOrCreate(type, scope, inner => Construct(type, [], inner));
 
     /// <summary>Calls the constructor with the most parameters. The supplied arguments are used where their types match.</summary>
-    public Value Construct(ClosedType type, IReadOnlyList<Value> given, CallScope scope)
+    public Value Construct(ClosedType type, IReadOnlyList<Value> explicitArguments, CallScope scope)
     {
         if (!type.IsSource || !type.IsConcrete)
         {
-            return CreateBuiltIn(type, null) ?? Value.Unknown;
+            return CreateConfigurationOrClient(type, null) ?? Value.Unknown;
         }
 
         var constructor = ((INamedTypeSymbol)type.Symbol)
             .InstanceConstructors.OrderByDescending(candidate => candidate.DeclaredAccessibility == Accessibility.Public)
             .ThenByDescending(candidate => candidate.Parameters.Length)
             .FirstOrDefault();
-        var remaining = given.ToList();
+        var remaining = explicitArguments.ToList();
         var arguments = (constructor?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty).Select(parameter =>
             GetArgument(parameter, graph.Types.Close(parameter.Type, type.Bindings), remaining, scope)
         );
         var location = type.Symbol.DeclaringSyntaxReferences[0].GetSyntax(graph.Program.CancellationToken);
-        var call = new Call(CallKind.Construction, type.Name, location)
+        var call = new EvaluatedCall(CallKind.Construction, type.Name, location)
         {
             Method = constructor,
-            Arguments = Call.CreateArguments([.. arguments]),
+            Arguments = EvaluatedCall.CreateArguments([.. arguments]),
         };
-        var instance = graph.Dispatcher.Construct(call, type, scope with { Location = location });
+        var instance = graph.Dispatcher.ConstructInstance(call, type, scope with { Location = location });
         instance.IsPinned = true;
         graph.ReachedTypes.Add(type.Definition);
         return instance;
     }
 
-    private static bool Fits(Value value, ClosedType type) =>
+    private static bool IsAssignableTo(Value value, ClosedType type) =>
         value
             .GetOptions()
             .Any(option =>
@@ -178,12 +180,12 @@ internal sealed class ServiceResolver(CallGraph graph)
     private bool IsRegisteredByLibrary(ClosedType type) =>
         !type.IsSource && graph.Dependencies.Models.Mediators.Any(mediator => mediator.Dispatchers.Any(type.HasName));
 
-    private Value GetArgument(IParameterSymbol parameter, ClosedType? type, List<Value> given, CallScope scope)
+    private Value GetArgument(IParameterSymbol parameter, ClosedType? type, List<Value> explicitArguments, CallScope scope)
     {
-        if (type is not null && given.FindIndex(value => Fits(value, type)) is >= 0 and var index)
+        if (type is not null && explicitArguments.FindIndex(value => IsAssignableTo(value, type)) is >= 0 and var index)
         {
-            var value = given[index];
-            given.RemoveAt(index);
+            var value = explicitArguments[index];
+            explicitArguments.RemoveAt(index);
             return value;
         }
 
@@ -204,12 +206,12 @@ internal sealed class ServiceResolver(CallGraph graph)
         {
             var inner = graph.CreateScope(scope.Location);
             _objects[key] = (inner.Node, null);
-            _objects[key] = entry = (inner.Node, graph.TrySpend(1) ? create(inner) : Value.Unknown);
+            _objects[key] = entry = (inner.Node, graph.TrySpendSteps(1) ? create(inner) : Value.Unknown);
         }
 
         if (entry.Node.Edges.Count > 0 || entry.Value is null)
         {
-            scope.AsCallback().AddEdge(entry.Node);
+            scope.WithCallbackMode().AddEdge(entry.Node);
         }
 
         return entry.Value ?? Value.Unknown;
@@ -227,7 +229,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             && (
                 registration.Key is null
                     ? key is null
-                    : key is not null && !Operators.TestEqual(registration.Key, key).WhenTrue.IsFalse
+                    : key is not null && !ValueOperators.TestEqual(registration.Key, key).WhenTrue.IsFalse
             )
             && (
                 !registration.IsOpenGeneric
@@ -261,7 +263,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             .. registrations.Select(
                 (registration, index) =>
                 {
-                    var test = Operators.TestEqual(registration.Key!, key);
+                    var test = ValueOperators.TestEqual(registration.Key!, key);
                     var condition = test.WhenTrue.And(test.WhenFalse.Not().Or(choices[index]));
                     return registration with
                     {
@@ -273,7 +275,12 @@ internal sealed class ServiceResolver(CallGraph graph)
     }
 
     /// <summary>Applies the rule that the last registration wins, for registrations that have conditions.</summary>
-    private Value Select(ClosedType type, List<ServiceDescription> registrations, bool isOptional, CallScope scope)
+    private Value ResolveLastRegistration(
+        ClosedType type,
+        List<ServiceDescription> registrations,
+        bool isOptional,
+        CallScope scope
+    )
     {
         var winners = new List<(ServiceDescription Registration, Condition Condition, int Index)>();
         var registered = Condition.False;
@@ -293,29 +300,31 @@ internal sealed class ServiceResolver(CallGraph graph)
             }
         }
 
-        var options = new List<Option>();
+        var options = new List<GuardedValue>();
         foreach (var (registration, own, index) in winners.Where(winner => !winner.Condition.IsFalse))
         {
             // A required service exists, or its user would fail for a reason that is not an outage.
             var condition = options.Count == 0 && !isOptional ? own.Or(registered.Not().And(own.GetPossibleSettings())) : own;
-            var inner = scope.When(condition);
+            var inner = scope.WithCondition(condition);
             var decorated =
                 registration.Kind == RegistrationKind.Decorate
-                    ? SelectDecorated(type, registrations.GetRange(0, index), inner)
+                    ? ResolveDecoratedService(type, registrations.GetRange(0, index), inner)
                     : null;
-            options.Add(new(Create(registration, type, decorated, inner), condition));
+            options.Add(new(CreateService(registration, type, decorated, inner), condition));
         }
 
         return Union.Create(isOptional ? options.Append(new(Value.Null, registered.Not())) : options);
     }
 
-    private Value SelectDecorated(ClosedType type, List<ServiceDescription> earlier, CallScope scope) =>
-        earlier.Count > 0 ? Select(type, earlier, isOptional: false, scope) : ResolveUnregistered(type, null, scope);
+    private Value ResolveDecoratedService(ClosedType type, List<ServiceDescription> earlier, CallScope scope) =>
+        earlier.Count > 0
+            ? ResolveLastRegistration(type, earlier, isOptional: false, scope)
+            : ResolveUnregistered(type, null, scope);
 
-    private Value Create(ServiceDescription registration, ClosedType service, Value? decorated, CallScope scope)
+    private Value CreateService(ServiceDescription registration, ClosedType service, Value? decorated, CallScope scope)
     {
         if (
-            registration.Source is { } instance && !Call.IsFunction(instance)
+            registration.Source is { } instance && !EvaluatedCall.IsFunction(instance)
             || service.Symbol.TypeKind == TypeKind.Delegate && IsDelegateInstance(registration)
         )
         {
@@ -323,9 +332,9 @@ internal sealed class ServiceResolver(CallGraph graph)
         }
 
         var owner = scope with { Location = registration.Call.NameSyntax };
-        owner = registration.IsSingleton ? owner.LimitTo(Need.Start, SingletonReason) : owner;
+        owner = registration.IsSingleton ? owner.WithMaxStrength(CallDependencyStrength.Start, SingletonReason) : owner;
         return GetOrCreate((registration, service), owner, inner =>
-            graph.CreateObjects(
+            graph.RunWithObjectLifetime(
                 registration.IsSingleton,
                 () => Instantiate(registration, service, decorated, inner),
                 registration.Call.Condition
@@ -353,7 +362,7 @@ internal sealed class ServiceResolver(CallGraph graph)
                 instance.IsPinned = true;
             }
 
-            return created is Aborted ? Value.Unknown : created;
+            return created is AbortedResult ? Value.Unknown : created;
         }
 
         var type = registration.Implementation!;
@@ -366,7 +375,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         // Refit and gRPC generate the class, so the service itself is the client.
         var isGenerated = !type.IsSource || !type.IsConcrete || type.FindLibraryType("ClientBase") is not null;
         var client = new Instance(isGenerated ? type : graph.Types.GetByName("System.Net.Http.HttpClient")) { IsExact = true };
-        HttpClients.Configure(http, client, scope);
+        HttpClientIntrinsics.ApplyRegistrations(http, client, scope);
         return isGenerated ? client : Construct(type, [client], scope);
     }
 
@@ -394,13 +403,14 @@ internal sealed class ServiceResolver(CallGraph graph)
         if (implementations.Count == 0 || (!type.IsSource && graph.Dependencies.FindByType(type) is not null))
         {
             // The object records that the service comes from a package that was not found.
-            return CreateBuiltIn(type, key) ?? (type.IsMissing ? new Instance(type) { IsPinned = true } : Value.Unknown);
+            return CreateConfigurationOrClient(type, key)
+                ?? (type.IsMissing ? new Instance(type) { IsPinned = true } : Value.Unknown);
         }
 
         var choices = Condition.CreateChoice($"service {type.Id}", implementations.Count, CallDispatcher.UnknownClassReason);
         return Union.Create([
             .. implementations.Zip(choices, (implementation, choice) =>
-                new Option(Activate(implementation, scope.When(choice)), choice)
+                new GuardedValue(Activate(implementation, scope.WithCondition(choice)), choice)
             ),
         ]);
     }
@@ -428,11 +438,11 @@ internal sealed class ServiceResolver(CallGraph graph)
             && !type.IsInNamespace("Microsoft")
             && !type.IsParameter
             && !IsRegisteredByLibrary(type)
-            && graph.Types.GetClassesBelow(type.Name).Any()
+            && graph.Types.GetSubclasses(type.Name).Any()
         );
 
     /// <summary>Returns the configuration, or a client. Returns null for other types.</summary>
-    private Value? CreateBuiltIn(ClosedType type, Value? key)
+    private Value? CreateConfigurationOrClient(ClosedType type, Value? key)
     {
         if (ConfigurationIntrinsics.IsConfiguration(type))
         {

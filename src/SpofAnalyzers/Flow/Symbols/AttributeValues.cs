@@ -9,7 +9,7 @@ internal static class AttributeValues
     public static string GetName(this AttributeData attribute) => RemoveSuffix(attribute.AttributeClass?.Name ?? "");
 
     /// <summary>Returns true if the attribute class or a base class has the given simple name. The suffix is optional.</summary>
-    public static bool Is(this AttributeData attribute, string name)
+    public static bool IsOrDerivesFrom(this AttributeData attribute, string name)
     {
         for (var type = attribute.AttributeClass; type is not null; type = type.BaseType)
         {
@@ -23,14 +23,14 @@ internal static class AttributeValues
     }
 
     /// <summary>Returns the application of an attribute as a constructor call. Named arguments include properties.</summary>
-    public static Call ToCall(this AttributeData attribute, CallGraph graph)
+    public static EvaluatedCall ToCall(this AttributeData attribute, CallGraph graph)
     {
         var syntax = (AttributeSyntax)attribute.ApplicationSyntaxReference!.GetSyntax(graph.Program.CancellationToken);
         var model = graph.Program.GetModel(syntax.SyntaxTree);
         var type = graph.Types.Close(attribute.AttributeClass, null);
         var arguments = (syntax.ArgumentList?.Arguments ?? default).Select(
             (argument, position) =>
-                new Argument(Evaluate(argument.Expression, model, graph), argument.NameEquals is null ? position : -1)
+                new EvaluatedArgument(Evaluate(argument.Expression, model, graph), argument.NameEquals is null ? position : -1)
                 {
                     Name = (argument.NameEquals?.Name ?? argument.NameColon?.Name)?.Identifier.ValueText,
                 }
@@ -56,7 +56,7 @@ internal static class AttributeValues
             return Value.Unknown;
         }
 
-        var instance = scope.Graph.Dispatcher.Construct(call, type, scope);
+        var instance = scope.Graph.Dispatcher.ConstructInstance(call, type, scope);
         foreach (var property in call.Arguments.Where(argument => argument.Position < 0))
         {
             instance.Members[property.Name!] = property.Value;
@@ -74,7 +74,7 @@ internal static class AttributeValues
     {
         if (expression is LiteralExpressionSyntax literal)
         {
-            return Operators.CreateConstant(literal.Token.Value, null);
+            return ValueOperators.CreateConstant(literal.Token.Value, null);
         }
 
         if (expression is TypeOfExpressionSyntax typeOf)
@@ -85,7 +85,7 @@ internal static class AttributeValues
         var constant = model.GetConstantValue(expression, graph.Program.CancellationToken);
         if (constant.HasValue)
         {
-            return Operators.CreateConstant(constant.Value, model.GetTypeInfo(expression).Type);
+            return ValueOperators.CreateConstant(constant.Value, model.GetTypeInfo(expression).Type);
         }
 
         // The constant belongs to a missing package.

@@ -5,7 +5,7 @@ internal sealed class CapturedVariables
 {
     /// <summary>The position of the first capture, by variable.</summary>
     private readonly Dictionary<ISymbol, int> _captures = new(SymbolEqualityComparer.Default);
-    private readonly HashSet<ISymbol> _shared = new(SymbolEqualityComparer.Default);
+    private readonly HashSet<ISymbol> _reassignedAfterCapture = new(SymbolEqualityComparer.Default);
 
     public CapturedVariables(IOperation root)
     {
@@ -33,7 +33,7 @@ internal sealed class CapturedVariables
             }
         }
 
-        _shared.UnionWith(
+        _reassignedAfterCapture.UnionWith(
             writes
                 .Where(write => _captures.TryGetValue(write.Variable, out var first) && write.Position > first)
                 .Select(write => write.Variable)
@@ -49,7 +49,8 @@ internal sealed class CapturedVariables
     /// Returns true if a variable can change after it was captured. A closure copies the values that it captures, so such a
     /// variable is not tracked.
     /// </summary>
-    public bool IsShared(ISymbol variable) => _shared.Count > 0 && _shared.Contains(variable);
+    public bool IsReassignedAfterCapture(ISymbol variable) =>
+        _reassignedAfterCapture.Count > 0 && _reassignedAfterCapture.Contains(variable);
 
     private static ISymbol? GetVariable(IOperation operation) =>
         (operation as ILocalReferenceOperation)?.Local ?? (ISymbol?)(operation as IParameterReferenceOperation)?.Parameter;

@@ -117,10 +117,13 @@ internal sealed class ClosedType
         this == other
         || IsParameter
         || other.IsParameter
-        || (HasDefinitionOf(other) && Arguments.Zip(other.Arguments, (first, second) => first.Matches(second)).All(same => same));
+        || (
+            HasSameDefinitionAs(other)
+            && Arguments.Zip(other.Arguments, (first, second) => first.Matches(second)).All(same => same)
+        );
 
     /// <summary>Returns true for the same generic definition. A package can be missing in one project and present in another.</summary>
-    public bool HasDefinitionOf(ClosedType other) =>
+    public bool HasSameDefinitionAs(ClosedType other) =>
         Definition == other.Definition || ((IsMissing || other.IsMissing) && Symbol.MetadataName == other.Symbol.MetadataName);
 
     public override string ToString() => Arguments.IsEmpty ? Name : $"{Name}<{string.Join<ClosedType>(", ", Arguments)}>";
@@ -160,7 +163,7 @@ internal sealed class ClosedType
         }
 
         // AllInterfaces omits the interfaces that could not be resolved.
-        for (var index = 0; index < all.Count && all.Count < InterpreterLimits.TypeSize; index++)
+        for (var index = 0; index < all.Count && all.Count < InterpreterLimits.MaxTypeSize; index++)
         {
             var type = all[index];
             var interfaces = type.Symbol.Interfaces.Select(contract => _table.Close(contract, type.Bindings));

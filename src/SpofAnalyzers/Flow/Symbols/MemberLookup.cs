@@ -12,7 +12,7 @@ internal sealed class MemberLookup(TypeTable types)
     public static bool IsOverridable(IMethodSymbol method) => method.IsAbstract || method.IsVirtual || method.IsOverride;
 
     /// <summary>Returns true if the method can be called with the given number of arguments.</summary>
-    public static bool Accepts(IMethodSymbol method, int count) =>
+    public static bool AcceptsArgumentCount(IMethodSymbol method, int count) =>
         count >= method.Parameters.Count(parameter => !parameter.IsOptional && !parameter.IsParams)
         && (count <= method.Parameters.Length || method.Parameters.Any(parameter => parameter.IsParams));
 

@@ -105,13 +105,13 @@ internal sealed class MethodBody
             var block = graph.Blocks[index];
             result[index] =
                 block.Kind == BasicBlockKind.Exit
-                || Continues(block.ConditionalSuccessor)
-                || Continues(block.FallThroughSuccessor);
+                || CanReachExit(block.ConditionalSuccessor)
+                || CanReachExit(block.FallThroughSuccessor);
         }
 
         return result;
 
-        bool Continues(ControlFlowBranch? branch) =>
+        bool CanReachExit(ControlFlowBranch? branch) =>
             branch?.Destination is { } target
                 ? target.Ordinal <= branch.Source.Ordinal || result[target.Ordinal]
                 : branch?.Semantics == ControlFlowBranchSemantics.StructuredExceptionHandling;

@@ -4,14 +4,22 @@ namespace SpofAnalyzers.Flow;
 internal static class Overloads
 {
     /// <summary>Returns the overloads that can accept the arguments of the call, best match first.</summary>
-    public static IEnumerable<IMethodSymbol> Select(IEnumerable<IMethodSymbol> methods, Call call, TypeTable types) =>
+    public static IEnumerable<IMethodSymbol> FindApplicable(
+        IEnumerable<IMethodSymbol> methods,
+        EvaluatedCall call,
+        TypeTable types
+    ) =>
         methods
-            .Where(method => MemberLookup.Accepts(method, call.Arguments.Length + (method.IsExtensionMethod ? 1 : 0)))
+            .Where(method =>
+                MemberLookup.AcceptsArgumentCount(method, call.Arguments.Length + (method.IsExtensionMethod ? 1 : 0))
+            )
             .Where(method => call.TypeArguments.IsEmpty || call.TypeArguments.Length == method.Arity)
             .Select(method =>
                 (
                     Method: method,
-                    Matches: GetPairs(method, call, types).Select(pair => Match(pair.Parameter, pair.Argument)).ToList()
+                    Matches: PairParametersWithArguments(method, call, types)
+                        .Select(pair => IsArgumentCompatible(pair.Parameter, pair.Argument))
+                        .ToList()
                 )
             )
             .Where(candidate => !candidate.Matches.Contains(false))
@@ -19,7 +27,7 @@ internal static class Overloads
             .Select(candidate => candidate.Method);
 
     /// <summary>Returns true if an extension method can apply to a receiver whose type is missing or unknown.</summary>
-    public static bool MayExtend(IMethodSymbol method, Call call, TypeTable types)
+    public static bool MayExtend(IMethodSymbol method, EvaluatedCall call, TypeTable types)
     {
         if (types.Close(method.Parameters[0].Type, null) is not { } extended || call.ReceiverType is { IsSystem: true })
         {
@@ -35,14 +43,14 @@ internal static class Overloads
     }
 
     /// <summary>Infers the type arguments of a generic method from its arguments. Those that cannot be inferred stay unbound.</summary>
-    public static ClosedType[] InferTypeArguments(IMethodSymbol method, Call call, TypeTable types)
+    public static ClosedType[] InferTypeArguments(IMethodSymbol method, EvaluatedCall call, TypeTable types)
     {
         TypeBinding? bindings = null;
-        foreach (var (parameter, argument) in GetPairs(method, call, types))
+        foreach (var (parameter, argument) in PairParametersWithArguments(method, call, types))
         {
             if (
                 parameter is not null
-                && argument?.Supertypes.FirstOrDefault(type => parameter.IsParameter || type.HasDefinitionOf(parameter))
+                && argument?.Supertypes.FirstOrDefault(type => parameter.IsParameter || type.HasSameDefinitionAs(parameter))
                     is { } match
             )
             {
@@ -53,9 +61,9 @@ internal static class Overloads
         return [.. method.TypeParameters.Select(parameter => types.Close(parameter, bindings)!)];
     }
 
-    private static IEnumerable<(ClosedType? Parameter, ClosedType? Argument)> GetPairs(
+    private static IEnumerable<(ClosedType? Parameter, ClosedType? Argument)> PairParametersWithArguments(
         IMethodSymbol method,
-        Call call,
+        EvaluatedCall call,
         TypeTable types
     )
     {
@@ -75,7 +83,7 @@ internal static class Overloads
     }
 
     /// <summary>Returns true if the argument converts to the parameter, false for unrelated source types, and null if unknown.</summary>
-    private static bool? Match(ClosedType? parameter, ClosedType? argument)
+    private static bool? IsArgumentCompatible(ClosedType? parameter, ClosedType? argument)
     {
         if (parameter is null || argument is null || parameter.IsParameter)
         {

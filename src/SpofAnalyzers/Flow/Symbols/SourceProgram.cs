@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>The compilations that run in one process. Bodies are bound on first use and shared by all programs.</summary>
 internal sealed class SourceProgram
 {
-    private static readonly ConditionalWeakTable<Compilation, BoundCode> Cache = new();
+    private static readonly ConditionalWeakTable<Compilation, CompilationBindingCache> Cache = new();
 
     private readonly Dictionary<SyntaxTree, Compilation> _compilationsByTree = [];
     private readonly Dictionary<ISymbol, MethodBody?> _bodies = new(SymbolEqualityComparer.Default);
@@ -78,11 +78,11 @@ internal sealed class SourceProgram
 
     /// <summary>Returns the invocations of methods with the given name. Matching is by syntax only.</summary>
     public IEnumerable<InvocationExpressionSyntax> GetInvocations(string name) =>
-        Trees.SelectMany(tree => TreeNames.NamesInFile(tree, CancellationToken).Calls(name));
+        Trees.SelectMany(tree => SyntaxNameIndex.Get(tree, CancellationToken).GetCalls(name));
 
     /// <summary>Returns the assignments to members and variables with the given name. Matching is by syntax only.</summary>
     public IEnumerable<AssignmentExpressionSyntax> GetAssignments(string name) =>
-        Trees.SelectMany(tree => TreeNames.NamesInFile(tree, CancellationToken).Assignments(name));
+        Trees.SelectMany(tree => SyntaxNameIndex.Get(tree, CancellationToken).GetAssignments(name));
 
     /// <summary>
     /// Returns the assignments that can change a member after its object was initialized. They are selected by name, so some
@@ -114,7 +114,7 @@ internal sealed class SourceProgram
             .Concat(namespaces.SelectMany(GetTypes));
     }
 
-    private static SyntaxNode? FindCode(SyntaxNode declaration, ISymbol member) =>
+    private static SyntaxNode? FindBodySyntax(SyntaxNode declaration, ISymbol member) =>
         declaration switch
         {
             VariableDeclaratorSyntax field => field.Initializer,
@@ -143,7 +143,7 @@ internal sealed class SourceProgram
         member = (member as IMethodSymbol)?.PartialImplementationPart ?? member;
         if (
             member.DeclaringSyntaxReferences is not [var reference, ..]
-            || FindCode(reference.GetSyntax(CancellationToken), member) is not { } code
+            || FindBodySyntax(reference.GetSyntax(CancellationToken), member) is not { } code
         )
         {
             return null;
@@ -163,7 +163,7 @@ internal sealed class SourceProgram
             .Bodies.GetOrAdd(code, _ => MethodBody.Create(code, GetModel(compilation, code.SyntaxTree), CancellationToken));
     }
 
-    private sealed class BoundCode
+    private sealed class CompilationBindingCache
     {
         public ConcurrentDictionary<SyntaxTree, SemanticModel> Models { get; } = new();
 

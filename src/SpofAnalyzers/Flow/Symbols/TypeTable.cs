@@ -44,7 +44,7 @@ internal sealed class TypeTable
             return true;
         }
 
-        var matches = type.IsParameter || pattern.HasDefinitionOf(type);
+        var matches = type.IsParameter || pattern.HasSameDefinitionAs(type);
         for (var index = 0; matches && index < Math.Min(pattern.Arguments.Length, type.Arguments.Length); index++)
         {
             matches = TryUnify(pattern.Arguments[index], type.Arguments[index], ref bindings);
@@ -102,7 +102,7 @@ internal sealed class TypeTable
         _placeholders.GetOrAdd((type, isExact), _ => new(type) { IsPlaceholder = true, IsExact = isExact });
 
     /// <summary>Returns the concrete classes in source that have a supertype with the given simple name.</summary>
-    public IEnumerable<ClosedType> GetClassesBelow(string name)
+    public IEnumerable<ClosedType> GetSubclasses(string name)
     {
         _bySupertype ??= SourceTypes
             .Where(type => type.IsConcrete)
@@ -112,8 +112,8 @@ internal sealed class TypeTable
     }
 
     /// <summary>Returns the concrete classes in source that derive from a library type with the given simple name.</summary>
-    public IEnumerable<ClosedType> GetClassesBelowLibrary(string name) =>
-        GetClassesBelow(name).Where(type => type.FindLibraryType(name) is not null);
+    public IEnumerable<ClosedType> GetSubclassesOfLibraryType(string name) =>
+        GetSubclasses(name).Where(type => type.FindLibraryType(name) is not null);
 
     /// <summary>Returns the concrete source classes that are subtypes of a type, closed accordingly (class hierarchy analysis).</summary>
     public ClosedType[] GetImplementations(ClosedType type) =>
@@ -130,7 +130,7 @@ internal sealed class TypeTable
         GetCandidates(name, argument)
             .SelectMany(
                 candidate => candidate.Supertypes.Where(type => type.Name == name),
-                (candidate, contract) => Bind(candidate, contract.Arguments.FirstOrDefault(), argument)
+                (candidate, contract) => CloseByUnification(candidate, contract.Arguments.FirstOrDefault(), argument)
             )
             .OfType<ClosedType>()
             .Distinct();
@@ -138,8 +138,8 @@ internal sealed class TypeTable
     /// <summary>Closes a generic class so that it is a subtype of another type. Returns null if that is not possible.</summary>
     public ClosedType? CloseAs(ClosedType open, ClosedType supertype) =>
         open
-            .Supertypes.Where(type => type.HasDefinitionOf(supertype))
-            .Select(type => Bind(open, type, supertype))
+            .Supertypes.Where(type => type.HasSameDefinitionAs(supertype))
+            .Select(type => CloseByUnification(open, type, supertype))
             .FirstOrDefault(closed => closed is not null);
 
     private static bool ContainsTypeParameter(ITypeSymbol? type) =>
@@ -174,12 +174,12 @@ internal sealed class TypeTable
     {
         if (firstArgument is null or { IsParameter: true })
         {
-            return GetClassesBelow(name);
+            return GetSubclasses(name);
         }
 
         var index = _byFirstArgument.GetOrAdd(name, _ =>
             (
-                from type in GetClassesBelow(name)
+                from type in GetSubclasses(name)
                 from contract in type.Supertypes
                 where contract.Name == name && !contract.Arguments.IsEmpty
                 select (Key: contract.Arguments[0].IsParameter ? "!" : contract.Arguments[0].Name, Type: type)
@@ -188,7 +188,7 @@ internal sealed class TypeTable
         return index[firstArgument.Name].Union(index["!"]);
     }
 
-    private ClosedType? Bind(ClosedType open, ClosedType? pattern, ClosedType type)
+    private ClosedType? CloseByUnification(ClosedType open, ClosedType? pattern, ClosedType type)
     {
         TypeBinding? bindings = null;
         if (pattern is null || !TryUnify(pattern, type, ref bindings))
@@ -200,14 +200,14 @@ internal sealed class TypeTable
             .All(parameter =>
                 bindings?.Find(parameter.Name) is not { IsParameter: false, IsMissing: false } argument
                 || parameter.ConstraintTypes.All(constraint =>
-                    Close(constraint, bindings) is not { } wanted || MaySatisfy(argument, wanted)
+                    Close(constraint, bindings) is not { } wanted || MaySatisfyConstraint(argument, wanted)
                 )
             );
         return satisfiesConstraints ? Construct(open, open.Arguments.Select(argument => Substitute(argument, bindings))) : null;
     }
 
     /// <summary>Returns true if the argument may satisfy the constraint. A missing supertype can derive from any library type.</summary>
-    private static bool MaySatisfy(ClosedType argument, ClosedType constraint) =>
+    private static bool MaySatisfyConstraint(ClosedType argument, ClosedType constraint) =>
         argument.IsSubtypeOf(constraint) || (!constraint.IsSource && argument.Supertypes.Any(type => type.IsMissing));
 
     private static ClosedType Substitute(ClosedType argument, TypeBinding? bindings) =>
@@ -237,7 +237,7 @@ internal sealed class TypeTable
     private ClosedType CloseArgument(ITypeSymbol argument, TypeBinding? bindings) =>
         Close(argument, bindings) ?? GetUnknownArgument();
 
-    private ClosedType LimitSize(ClosedType type) => type.Size > InterpreterLimits.TypeSize ? GetUnknownArgument() : type;
+    private ClosedType LimitSize(ClosedType type) => type.Size > InterpreterLimits.MaxTypeSize ? GetUnknownArgument() : type;
 
     /// <summary>Returns an unbound type parameter, which matches any type.</summary>
     private ClosedType GetUnknownArgument() => GetDefinition(_program.UnknownTypeParameter);

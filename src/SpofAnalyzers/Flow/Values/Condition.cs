@@ -67,22 +67,23 @@ internal sealed class Condition : IEquatable<Condition>
     public static Condition False { get; } = new(false);
 
     /// <summary>The condition that is true in code that runs only after a remote call has failed.</summary>
-    public static Condition AfterFailure { get; } = Test(new(VariableKind.Failure, ""));
+    public static Condition AfterFailure { get; } = CreateEqualityTest(new(VariableKind.Failure, ""));
 
-    /// <summary>The unknown condition that replaces one larger than <see cref="InterpreterLimits.ConditionSize"/>.</summary>
+    /// <summary>The unknown condition that replaces one larger than <see cref="InterpreterLimits.MaxConditionSize"/>.</summary>
     public static Condition TooComplex { get; } =
-        Test(new(VariableKind.Choice, "", "it depends on more conditions than the analysis tracks"));
+        CreateEqualityTest(new(VariableKind.Choice, "", "it depends on more conditions than the analysis tracks"));
 
     public bool IsTrue => ReferenceEquals(this, True);
 
     public bool IsFalse => ReferenceEquals(this, False);
 
     /// <summary>Returns the condition that a variable has a value.</summary>
-    public static Condition Test(ConditionVariable variable, string value = TrueText) => new(variable, [(value, True)], False);
+    public static Condition CreateEqualityTest(ConditionVariable variable, string value = TrueText) =>
+        new(variable, [(value, True)], False);
 
     /// <summary>Returns the condition that a setting has the given value, ignoring case. An empty value means "not set".</summary>
-    public static Condition TestSetting(string key, string value) =>
-        Test(new(VariableKind.Setting, key), value.ToLowerInvariant());
+    public static Condition CreateSettingTest(string key, string value) =>
+        CreateEqualityTest(new(VariableKind.Setting, key), value.ToLowerInvariant());
 
     /// <summary>Returns conditions of which exactly one holds, for a choice that could not be resolved.</summary>
     public static Condition[] CreateChoice(string key, int count, string reason)
@@ -90,7 +91,7 @@ internal sealed class Condition : IEquatable<Condition>
         var variable = new ConditionVariable(VariableKind.Choice, key, reason);
         var values = Enumerable.Range(0, count - 1).Select(index => $"{index:D5}").ToArray();
         var last = CreateNode(variable, [.. values.Select(value => (value, False))], True);
-        return [.. values.Select(value => Test(variable, value)), last];
+        return [.. values.Select(value => CreateEqualityTest(variable, value)), last];
     }
 
     public Condition And(Condition other) => LimitSize(Combine(this, other, absorbing: False));
@@ -108,16 +109,16 @@ internal sealed class Condition : IEquatable<Condition>
     }
 
     /// <summary>Removes the selected variables by existential quantification.</summary>
-    public Condition Eliminate(Func<ConditionVariable, bool> selects)
+    public Condition Eliminate(Func<ConditionVariable, bool> shouldEliminate)
     {
         if (_variable is null)
         {
             return this;
         }
 
-        var cases = Array.ConvertAll(_cases, @case => (@case.Value, Then: @case.Then.Eliminate(selects)));
-        var otherwise = _otherwise!.Eliminate(selects);
-        return selects(_variable)
+        var cases = Array.ConvertAll(_cases, @case => (@case.Value, Then: @case.Then.Eliminate(shouldEliminate)));
+        var otherwise = _otherwise!.Eliminate(shouldEliminate);
+        return shouldEliminate(_variable)
             ? cases.Aggregate(otherwise, (any, @case) => any.Or(@case.Then))
             : CreateNode(_variable, cases, otherwise);
     }
@@ -137,7 +138,7 @@ internal sealed class Condition : IEquatable<Condition>
         }
 
         var certain = Not().Eliminate(IsChoice).Not();
-        return certain.Or(Eliminate(IsChoice).And(Test(first with { Key = first.Reason! })));
+        return certain.Or(Eliminate(IsChoice).And(CreateEqualityTest(first with { Key = first.Reason! })));
 
         static bool IsChoice(ConditionVariable variable) => variable.Kind == VariableKind.Choice;
     }
@@ -221,7 +222,7 @@ internal sealed class Condition : IEquatable<Condition>
     public override int GetHashCode() => _hash;
 
     private static Condition LimitSize(Condition condition) =>
-        condition._size > InterpreterLimits.ConditionSize ? TooComplex : condition;
+        condition._size > InterpreterLimits.MaxConditionSize ? TooComplex : condition;
 
     private static Condition CreateNode(ConditionVariable variable, (string Value, Condition Then)[] cases, Condition otherwise)
     {
@@ -274,7 +275,7 @@ internal sealed class Condition : IEquatable<Condition>
         var result = this;
         foreach (var variable in GetVariables().Distinct().Where(variable => variable.Kind != VariableKind.Setting))
         {
-            var holds = Test(variable);
+            var holds = CreateEqualityTest(variable);
             if (fact.And(holds).IsFalse || fact.And(holds.Not()).IsFalse)
             {
                 result = result.Substitute(other => other == variable ? !fact.And(holds).IsFalse : null);

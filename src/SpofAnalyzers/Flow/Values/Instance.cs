@@ -45,13 +45,13 @@ internal sealed record Instance(ClosedType? Type) : Value
     public Condition CreationCondition { get; init; } = Condition.True;
 
     /// <summary>The library call that returned the object, or that passed it to a callback.</summary>
-    public Call? Origin { get; set; }
+    public EvaluatedCall? Origin { get; set; }
 
     /// <summary>The configuration section that is bound to its properties.</summary>
     public Setting? Section { get; set; }
 
     /// <summary>The connection that its remote calls use, if it is a client.</summary>
-    public Connection? Connection { get; set; }
+    public ClientConnection? Connection { get; set; }
 
     /// <summary>The known elements, in order; null if it is not a collection.</summary>
     public List<Element>? Elements { get; set; }

@@ -7,13 +7,13 @@ namespace SpofAnalyzers.Flow;
 internal abstract record Value
 {
     /// <summary>Any value of the expression's static type.</summary>
-    public static Value Unknown { get; } = new Marker(nameof(Unknown));
+    public static Value Unknown { get; } = new MarkerValue(nameof(Unknown));
 
     /// <summary>The content of a member before its first assignment.</summary>
-    public static Value Unassigned { get; } = new Marker(nameof(Unassigned));
+    public static Value Unassigned { get; } = new MarkerValue(nameof(Unassigned));
 
     /// <summary>A delegate whose target is analyzed separately, such as the <c>next</c> parameter of middleware.</summary>
-    public static Value NextStep { get; } = new Marker(nameof(NextStep));
+    public static Value NextStep { get; } = new MarkerValue(nameof(NextStep));
 
     public static Value Null { get; } = new Constant(Content: null);
 
@@ -35,7 +35,8 @@ internal abstract record Value
         };
 
     /// <summary>Returns the alternatives of a <see cref="Union"/>, or the value itself.</summary>
-    public IReadOnlyList<Option> GetOptions() => this is Union union ? union.Options : [new Option(this, Condition.True)];
+    public IReadOnlyList<GuardedValue> GetOptions() =>
+        this is Union union ? union.Options : [new GuardedValue(this, Condition.True)];
 
     /// <summary>Applies a function to each alternative and keeps its condition.</summary>
     public Value Map(Func<Value, Value> map) =>
@@ -43,7 +44,7 @@ internal abstract record Value
 }
 
 /// <summary>A value that equals only itself and has no content.</summary>
-internal sealed record Marker(string Name) : Value;
+internal sealed record MarkerValue(string Name) : Value;
 
 /// <summary>A string, number, Boolean or null.</summary>
 internal sealed record Constant(object? Content) : Value;
@@ -73,12 +74,13 @@ internal sealed record Setting(string Key) : Value
     public Value? Fallback { get; init; }
 
     /// <summary>Returns the condition that the setting has a value. An empty value means that it is not set.</summary>
-    public Condition Is(string value) => Condition.TestSetting(ConfigurationKey.Normalize(Key), value);
+    public Condition CreateValueTest(string value) => Condition.CreateSettingTest(ConfigurationKey.Normalize(Key), value);
 
-    public Setting GetChild(string name) => new(ConfigurationReads.Join(Key, name));
+    public Setting GetChild(string name) => new(ConfigurationApi.CombineKeys(Key, name));
 
     /// <summary>Returns a value that is this setting if it is set, and the fallback otherwise.</summary>
-    public Value WithDefault(Value fallback) => Union.Create([new(this, Is("").Not()), new(fallback, Is(""))]);
+    public Value WithDefault(Value fallback) =>
+        Union.Create([new(this, CreateValueTest("").Not()), new(fallback, CreateValueTest(""))]);
 }
 
 /// <summary>A string that is built from constants, settings and <see cref="TextHole"/> parts.</summary>
@@ -89,30 +91,30 @@ internal sealed record TextValue(ValueList<Value> Parts) : Value;
 internal sealed record TextHole(SyntaxNode? Syntax) : Value;
 
 /// <summary>Represents a Boolean that depends on condition variables. If both conditions hold, the result is unknown.</summary>
-internal sealed record Test(Condition WhenTrue, Condition WhenFalse) : Value
+internal sealed record SymbolicBoolean(Condition WhenTrue, Condition WhenFalse) : Value
 {
-    public static Test Undecided { get; } = new(Condition.True, Condition.True);
+    public static SymbolicBoolean Undecided { get; } = new(Condition.True, Condition.True);
 
-    public static Test From(Condition condition) => new(condition, condition.Not());
+    public static SymbolicBoolean From(Condition condition) => new(condition, condition.Not());
 
     /// <summary>Interprets a value as a Boolean.</summary>
-    public static Test From(Value value) =>
+    public static SymbolicBoolean From(Value value) =>
         value switch
         {
-            Test test => test,
+            SymbolicBoolean test => test,
             Constant { Content: bool constant } => From(constant ? Condition.True : Condition.False),
-            Setting setting => From(setting.Is("true")),
+            Setting setting => From(setting.CreateValueTest("true")),
             Union union => union
                 .Options.Select(option => From(option.Value).When(option.Condition))
                 .Aggregate((first, second) => new(first.WhenTrue.Or(second.WhenTrue), first.WhenFalse.Or(second.WhenFalse))),
             _ => Undecided,
         };
 
-    public Test Not() => new(WhenFalse, WhenTrue);
+    public SymbolicBoolean Not() => new(WhenFalse, WhenTrue);
 
-    public Test And(Test other) => new(WhenTrue.And(other.WhenTrue), WhenFalse.Or(other.WhenFalse));
+    public SymbolicBoolean And(SymbolicBoolean other) => new(WhenTrue.And(other.WhenTrue), WhenFalse.Or(other.WhenFalse));
 
-    public Test Or(Test other) => Not().And(other.Not()).Not();
+    public SymbolicBoolean Or(SymbolicBoolean other) => Not().And(other.Not()).Not();
 
     /// <summary>Returns a constant or <see cref="Value.Unknown"/> where no variable is involved.</summary>
     public Value Simplify()
@@ -125,48 +127,48 @@ internal sealed record Test(Condition WhenTrue, Condition WhenFalse) : Value
         return WhenTrue.Equals(WhenFalse) ? Unknown : this;
     }
 
-    private Test When(Condition condition) => new(WhenTrue.And(condition), WhenFalse.And(condition));
+    private SymbolicBoolean When(Condition condition) => new(WhenTrue.And(condition), WhenFalse.And(condition));
 }
 
 /// <summary>A value with the condition under which it applies.</summary>
-internal readonly record struct Option(Value Value, Condition Condition);
+internal readonly record struct GuardedValue(Value Value, Condition Condition);
 
 /// <summary>One of at least two values, none of which is a union.</summary>
-internal sealed record Union(ValueList<Option> Options) : Value
+internal sealed record Union(ValueList<GuardedValue> Options) : Value
 {
     public static Value Create(Value first, Value second) =>
         first.Equals(second) ? first : Create([new(first, Condition.True), new(second, Condition.True)]);
 
     /// <summary>Merges alternatives. The result is <see cref="Value.Unknown"/> if there are none.</summary>
-    public static Value Create(IEnumerable<Option> options)
+    public static Value Create(IEnumerable<GuardedValue> options)
     {
-        var merged = new List<Option>();
+        var merged = new List<GuardedValue>();
         foreach (var (value, condition) in options)
         {
             foreach (var inner in value.GetOptions())
             {
-                var isFull = merged.Count >= InterpreterLimits.UnionSize && IsData(inner.Value);
+                var isFull = merged.Count >= InterpreterLimits.MaxUnionSize && IsPlainData(inner.Value);
                 Add(merged, isFull ? new(Unknown, Condition.True) : inner with { Condition = inner.Condition.And(condition) });
             }
         }
 
         if (merged.Contains(new(Unknown, Condition.True)))
         {
-            merged.RemoveAll(static option => IsData(option.Value));
+            merged.RemoveAll(static option => IsPlainData(option.Value));
         }
 
         return merged switch
         {
             [] => Unknown,
             [var only] => only.Value,
-            _ => new Union(new ValueList<Option>(merged)),
+            _ => new Union(new ValueList<GuardedValue>(merged)),
         };
     }
 
     /// <summary>Returns true for plain data. It cannot lead to code, so <see cref="Value.Unknown"/> can absorb it in a union.</summary>
-    private static bool IsData(Value value) => value is Constant or EnumMember or TextValue or Test or TypeValue;
+    private static bool IsPlainData(Value value) => value is Constant or EnumMember or TextValue or SymbolicBoolean or TypeValue;
 
-    private static void Add(List<Option> options, Option added)
+    private static void Add(List<GuardedValue> options, GuardedValue added)
     {
         var index = options.FindIndex(option => option.Value.Equals(added.Value));
         if (index >= 0)
@@ -202,7 +204,7 @@ internal sealed record Closure(MethodBody Body, Value This, TypeBinding? Types, 
 
 /// <summary>A delegate that was created from a method.</summary>
 /// <param name="Call">The call that an invocation makes, without arguments.</param>
-internal sealed record MethodGroup(Call Call) : Function(Call.Method!);
+internal sealed record MethodGroup(EvaluatedCall Call) : Function(Call.Method!);
 
 /// <summary>A <c>System.Type</c>.</summary>
 internal sealed record TypeValue(ClosedType Type) : Value;
@@ -210,18 +212,18 @@ internal sealed record TypeValue(ClosedType Type) : Value;
 /// <summary>An exception that is thrown because a dependency is unavailable, or while such a failure is handled.</summary>
 /// <param name="Types">The types that it can have. The list is empty if the library's exceptions are unknown.</param>
 /// <param name="IsOutage">True for the exception of the failed remote call itself.</param>
-internal sealed record Thrown(ValueList<ClosedType> Types, bool IsOutage) : Value
+internal sealed record ThrownException(ValueList<ClosedType> Types, bool IsOutage) : Value
 {
     /// <summary>True if it is the exception of the failed call, or if a handler of that exception throws it.</summary>
     public bool IsCausedByOutage { get; init; } = IsOutage;
 }
 
 /// <summary>Represents the result of a call that fails on every path.</summary>
-/// <param name="Outcome">A <see cref="Thrown"/> exception, or the <see cref="ErrorValue"/> that the call reports.</param>
-internal sealed record Aborted(Value Outcome) : Value;
+/// <param name="Outcome">A <see cref="ThrownException"/> exception, or the <see cref="ErrorValue"/> that the call reports.</param>
+internal sealed record AbortedResult(Value Outcome) : Value;
 
 /// <summary>A task or lazy sequence that throws when it is awaited or enumerated.</summary>
-internal sealed record Faulted(Thrown Exception) : Value;
+internal sealed record FaultedResult(ThrownException Exception) : Value;
 
 /// <summary>An error response or failed result.</summary>
 /// <param name="IsCausedByOutage">True if it was made from the exception of a failed remote call, or in its handler.</param>

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Rules;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class AcceptSpofSuppressor : DiagnosticSuppressor
 {
-    private static readonly ImmutableDictionary<string, SuppressionDescriptor> ByRule = typeof(SpofAnalyzer)
+    private static readonly ImmutableDictionary<string, SuppressionDescriptor> DescriptorsByRuleId = typeof(SpofAnalyzer)
         .Assembly.GetTypes()
         .Where(t => t.IsSubclassOf(typeof(SpofAnalyzer)) && !t.IsAbstract)
         .SelectMany(t => ((DiagnosticAnalyzer)Activator.CreateInstance(t)).SupportedDiagnostics)
@@ -18,15 +18,16 @@ public sealed class AcceptSpofSuppressor : DiagnosticSuppressor
             StringComparer.Ordinal
         );
 
-    public override ImmutableArray<SuppressionDescriptor> SupportedSuppressions { get; } = ByRule.Values.ToImmutableArray();
+    public override ImmutableArray<SuppressionDescriptor> SupportedSuppressions { get; } =
+        DescriptorsByRuleId.Values.ToImmutableArray();
 
     public override void ReportSuppressions(SuppressionAnalysisContext context)
     {
         foreach (var diagnostic in context.ReportedDiagnostics)
         {
             if (
-                ByRule.TryGetValue(diagnostic.Id, out var descriptor)
-                && AcceptanceInCode.AcceptanceAt(
+                DescriptorsByRuleId.TryGetValue(diagnostic.Id, out var descriptor)
+                && AcceptanceInCode.FindCovering(
                     diagnostic.Id,
                     diagnostic.Location,
                     context.Compilation,

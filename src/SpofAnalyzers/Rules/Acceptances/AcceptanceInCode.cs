@@ -7,20 +7,20 @@ namespace SpofAnalyzers.Rules;
 /// <param name="Owner">The person or team that is responsible, or null if not specified.</param>
 /// <param name="Until">The last valid day, as written, or null if not specified.</param>
 /// <param name="Reason">The justification, or null if not specified.</param>
-/// <param name="At">The location of the attribute.</param>
-internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Reason, Location At)
+/// <param name="AttributeLocation">The location of the attribute.</param>
+internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Reason, Location AttributeLocation)
 {
     /// <summary>Returns the innermost acceptance that covers a finding, or null if there is none.</summary>
     /// <param name="ruleId">The ID of the rule.</param>
     /// <param name="location">The location of the finding. Only an assembly attribute covers a location outside source code.</param>
     /// <param name="compilation">The compilation.</param>
-    /// <param name="model">Returns the semantic model of a file.</param>
+    /// <param name="getSemanticModel">Returns the semantic model of a file.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
-    public static AcceptanceInCode? AcceptanceAt(
+    public static AcceptanceInCode? FindCovering(
         string ruleId,
         Location location,
         Compilation compilation,
-        Func<SyntaxTree, SemanticModel> model,
+        Func<SyntaxTree, SemanticModel> getSemanticModel,
         CancellationToken cancellationToken
     )
     {
@@ -39,18 +39,18 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
                         and not GlobalStatementSyntax
                         or VariableDeclaratorSyntax
                         or LocalFunctionStatementSyntax
-                && model(node.SyntaxTree).GetDeclaredSymbol(node, cancellationToken) is { } symbol
-                && Among(symbol.GetAttributes(), ruleId, cancellationToken) is { } found
+                && getSemanticModel(node.SyntaxTree).GetDeclaredSymbol(node, cancellationToken) is { } symbol
+                && FindInAttributes(symbol.GetAttributes(), ruleId, cancellationToken) is { } found
             )
             {
                 return found;
             }
         }
 
-        return Among(compilation.Assembly.GetAttributes(), ruleId, cancellationToken);
+        return FindInAttributes(compilation.Assembly.GetAttributes(), ruleId, cancellationToken);
     }
 
-    private static AcceptanceInCode? Among(
+    private static AcceptanceInCode? FindInAttributes(
         IEnumerable<AttributeData> attributes,
         string ruleId,
         CancellationToken cancellationToken
@@ -59,15 +59,15 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
         foreach (var attribute in attributes)
         {
             if (
-                IsAcceptance(attribute.AttributeClass)
+                IsAcceptSpofAttribute(attribute.AttributeClass)
                 && attribute.ApplicationSyntaxReference?.GetSyntax(cancellationToken) is AttributeSyntax syntax
-                && string.Equals(RuleOf(attribute, syntax), ruleId, StringComparison.OrdinalIgnoreCase)
+                && string.Equals(GetRuleId(attribute, syntax), ruleId, StringComparison.OrdinalIgnoreCase)
             )
             {
                 return new AcceptanceInCode(
-                    Named(attribute, syntax, "Owner"),
-                    Named(attribute, syntax, "Until"),
-                    Named(attribute, syntax, "Reason"),
+                    GetNamedArgument(attribute, syntax, "Owner"),
+                    GetNamedArgument(attribute, syntax, "Until"),
+                    GetNamedArgument(attribute, syntax, "Reason"),
                     syntax.GetLocation()
                 );
             }
@@ -77,7 +77,7 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
     }
 
     /// <summary>Returns true for the attribute class. It is matched by name if its package is missing, as can happen in the tool.</summary>
-    private static bool IsAcceptance(INamedTypeSymbol? type) =>
+    private static bool IsAcceptSpofAttribute(INamedTypeSymbol? type) =>
         type
             is { TypeKind: TypeKind.Error, Name: "AcceptSpof" or "AcceptSpofAttribute" }
                 or {
@@ -85,21 +85,23 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
                     ContainingNamespace: { Name: "SpofAnalyzers", ContainingNamespace.IsGlobalNamespace: true }
                 };
 
-    private static string? RuleOf(AttributeData attribute, AttributeSyntax syntax) =>
+    private static string? GetRuleId(AttributeData attribute, AttributeSyntax syntax) =>
         attribute.ConstructorArguments is [{ Value: string rule }, ..]
             ? rule
-            : Literal(syntax.ArgumentList?.Arguments.FirstOrDefault(a => a.NameEquals is null));
+            : GetStringLiteral(syntax.ArgumentList?.Arguments.FirstOrDefault(a => a.NameEquals is null));
 
-    private static string? Named(AttributeData attribute, AttributeSyntax syntax, string name)
+    private static string? GetNamedArgument(AttributeData attribute, AttributeSyntax syntax, string name)
     {
-        var given = attribute.NamedArguments.FirstOrDefault(a => a.Key == name).Value;
-        var text = given is { Kind: TypedConstantKind.Primitive, Value: string value }
+        var argument = attribute.NamedArguments.FirstOrDefault(a => a.Key == name).Value;
+        var text = argument is { Kind: TypedConstantKind.Primitive, Value: string value }
             ? value
-            : Literal(syntax.ArgumentList?.Arguments.FirstOrDefault(a => a.NameEquals?.Name.Identifier.ValueText == name));
+            : GetStringLiteral(
+                syntax.ArgumentList?.Arguments.FirstOrDefault(a => a.NameEquals?.Name.Identifier.ValueText == name)
+            );
         return string.IsNullOrWhiteSpace(text) ? null : text!.Trim();
     }
 
-    private static string? Literal(AttributeArgumentSyntax? argument) =>
+    private static string? GetStringLiteral(AttributeArgumentSyntax? argument) =>
         argument?.Expression is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } literal
             ? literal.Token.ValueText
             : null;

@@ -11,7 +11,7 @@ internal sealed class Spof5001() : OperationRule(Rule)
     private const string Fix =
         "Add a health check endpoint. Call 'AddHealthChecks' and 'MapHealthChecks(\"/health\")', and point the probes at that path.";
 
-    private static readonly string[] Mappings =
+    private static readonly string[] EndpointMappingMethods =
     [
         "MapGet",
         "MapPost",
@@ -30,14 +30,14 @@ internal sealed class Spof5001() : OperationRule(Rule)
     ];
 
     /// <summary>The assemblies of serverless hosts, whose platform manages the health of instances.</summary>
-    private static readonly string[] Serverless =
+    private static readonly string[] ServerlessAssemblies =
     [
         "Microsoft.Azure.Functions.Worker",
         "Amazon.Lambda.AspNetCoreServer.Hosting",
         "Amazon.Lambda.AspNetCoreServer",
     ];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5001",
         DiagnosticSeverity.Info,
         "Web service has no health check endpoint",
@@ -45,43 +45,52 @@ internal sealed class Spof5001() : OperationRule(Rule)
         "Without a health check endpoint, an orchestrator or load balancer cannot restart a broken instance or take it out of rotation."
     );
 
-    public override IReadOnlyList<string> Calls => ["Run", "RunAsync", "UseEndpoints"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Run", "RunAsync", "UseEndpoints"];
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Routing"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.AspNetCore.Routing"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !Starts(call) || Serverless.Any(context.ReferencedAssemblies.Contains))
+        if (
+            operation is not IInvocationOperation call
+            || !CompletesApplicationSetup(call)
+            || ServerlessAssemblies.Any(context.ReferencedAssemblies.Contains)
+        )
         {
             return null;
         }
 
-        if (Endpoint(context, cancellationToken) is not { } endpoint || MayHaveHealthEndpoint(context, cancellationToken))
+        if (
+            FindMappedEndpoint(context, cancellationToken) is not { } endpoint
+            || MayHaveHealthEndpoint(context, cancellationToken)
+        )
         {
             return null;
         }
 
-        return Finding(call.NameLocation(), Fix) with
+        return CreateFinding(call.GetNameLocation(), Fix) with
         {
-            AdditionalLocations = ImmutableArray.Create(endpoint.NameLocation()),
+            AdditionalLocations = ImmutableArray.Create(endpoint.GetNameLocation()),
         };
     }
 
     private static bool MayHaveHealthEndpoint(FactContext context, CancellationToken cancellationToken) =>
-        HealthMappings.All(context, cancellationToken).Any()
-        || OtherHealthEndpoints.Exist(context, cancellationToken)
-        || OutsideSetup.Exists(context, cancellationToken);
+        HealthMappings.FindAll(context, cancellationToken).Any()
+        || CustomHealthEndpoints.MayExist(context, cancellationToken)
+        || ExternalEndpointSetup.ExistsInProject(context, cancellationToken);
 
     /// <summary>Returns true for the call that completes the setup: <c>app.Run()</c>, or <c>UseEndpoints</c> in a <c>Startup</c> class.</summary>
-    private static bool Starts(IInvocationOperation call) =>
+    private static bool CompletesApplicationSetup(IInvocationOperation call) =>
         call.TargetMethod.Name == "UseEndpoints"
             ? call.TargetMethod.ContainingType.Name == "EndpointRoutingApplicationBuilderExtensions"
-                && call.Receiver()?.Unwrapped().Type?.Name == "IApplicationBuilder"
+                && call.GetReceiver()?.UnwrapConversions().Type?.Name == "IApplicationBuilder"
             : call.TargetMethod.ContainingType.Name == "WebApplication";
 
     /// <summary>Returns the first call that maps an application endpoint outside Development, or null.</summary>
-    private static IInvocationOperation? Endpoint(FactContext context, CancellationToken cancellationToken) =>
-        Mappings
-            .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
-            .FirstOrDefault(c => c.TargetMethod.Extends("IEndpointRouteBuilder") && !DevelopmentOnly.Covers(c));
+    private static IInvocationOperation? FindMappedEndpoint(FactContext context, CancellationToken cancellationToken) =>
+        EndpointMappingMethods
+            .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
+            .FirstOrDefault(c =>
+                c.TargetMethod.IsExtensionOn("IEndpointRouteBuilder") && !DevelopmentOnlyCode.IsDevelopmentOnly(c)
+            );
 }

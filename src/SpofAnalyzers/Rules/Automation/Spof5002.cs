@@ -9,12 +9,12 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5002() : OperationRule(Rule)
 {
     /// <summary>The method of the Aspire ServiceDefaults template, whose source is in another project.</summary>
-    private const string DefaultEndpoints = "MapDefaultEndpoints";
+    private const string MapDefaultEndpointsName = "MapDefaultEndpoints";
 
     private const string Fix =
         "Map the health check endpoints in every environment. Restrict access to them with a management port or the ingress.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5002",
         DiagnosticSeverity.Warning,
         "Health check endpoints are mapped only in Development",
@@ -22,43 +22,59 @@ internal sealed class Spof5002() : OperationRule(Rule)
         "All health check endpoints are mapped only in the Development environment, so production has none."
     );
 
-    public override IReadOnlyList<string> Calls { get; } = [.. HealthMappings.Names, DefaultEndpoints];
+    public override IReadOnlyList<string> CalledMethodNames { get; } = [.. HealthMappings.MethodNames, MapDefaultEndpointsName];
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
 
     /// <summary>Includes libraries, because solutions often keep shared endpoint mappings there.</summary>
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
-            IInvocationOperation { TargetMethod.Name: DefaultEndpoints } call => OfTemplate(call, context, cancellationToken),
-            IInvocationOperation mapping when HealthMappings.Is(mapping) => OfMapping(mapping, context, cancellationToken),
+            IInvocationOperation { TargetMethod.Name: MapDefaultEndpointsName } call => AnalyzeMapDefaultEndpoints(
+                call,
+                context,
+                cancellationToken
+            ),
+            IInvocationOperation mapping when HealthMappings.IsMapping(mapping) => AnalyzeHealthMapping(
+                mapping,
+                context,
+                cancellationToken
+            ),
             _ => null,
         };
 
-    private RuleFinding? OfMapping(IInvocationOperation mapping, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeHealthMapping(
+        IInvocationOperation mapping,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (!HealthMappings.IsForDevelopment(mapping, context, cancellationToken))
+        if (!HealthMappings.IsDevelopmentOnly(mapping, context, cancellationToken))
         {
             return null;
         }
 
-        var all = HealthMappings.All(context, cancellationToken).ToArray();
-        var choice = DevelopmentOnly.Choice(mapping)?.Syntax;
+        var all = HealthMappings.FindAll(context, cancellationToken).ToArray();
+        var choice = DevelopmentOnlyCode.FindEnclosingEnvironmentCheck(mapping)?.Syntax;
         var scope = choice ?? mapping.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>();
         if (
-            all.Any(m => m.Syntax.SpanStart < mapping.Syntax.SpanStart && IsUnder(scope, m.Syntax)) // Report once per condition.
-            || all.Any(m => !HealthMappings.IsForDevelopment(m, context, cancellationToken))
-            || OtherHealthEndpoints.Exist(context, cancellationToken)
+            all.Any(m => m.Syntax.SpanStart < mapping.Syntax.SpanStart && ContainsNode(scope, m.Syntax)) // Report once per condition.
+            || all.Any(m => !HealthMappings.IsDevelopmentOnly(m, context, cancellationToken))
+            || CustomHealthEndpoints.MayExist(context, cancellationToken)
         )
         {
             return null;
         }
 
-        var subject = HealthMappings.Path(mapping) is { } path ? $"'{path}' is mapped" : "The health check endpoint is mapped";
-        var finding = Finding(mapping.NameLocation(), Fix, subject);
+        var subject = HealthMappings.GetPath(mapping) is { } path ? $"'{path}' is mapped" : "The health check endpoint is mapped";
+        var finding = CreateFinding(mapping.GetNameLocation(), Fix, subject);
         return choice is IfStatementSyntax branch
             ? finding with
             {
@@ -67,14 +83,18 @@ internal sealed class Spof5002() : OperationRule(Rule)
             : finding;
     }
 
-    private static bool IsUnder(SyntaxNode? scope, SyntaxNode node) =>
+    private static bool ContainsNode(SyntaxNode? scope, SyntaxNode node) =>
         scope is not null && scope.SyntaxTree == node.SyntaxTree && scope.Span.Contains(node.Span);
 
     /// <summary>
     /// Analyzes a call of <c>MapDefaultEndpoints</c>. The template maps health checks only in Development, unless its source is available
     /// and shows otherwise.
     /// </summary>
-    private RuleFinding? OfTemplate(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeMapDefaultEndpoints(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var method = call.TargetMethod;
         if (context.Options.ApplicationKind != ApplicationKind.Server || !IsTemplateMethodInOtherProject(method, context))
@@ -85,19 +105,20 @@ internal sealed class Spof5002() : OperationRule(Rule)
         var hasProductionEndpoint =
             context.Options.HealthMethods.Contains(method.Name)
             || MapsInProduction(method, cancellationToken)
-            || HealthMappings.All(context, cancellationToken).Any()
-            || OtherHealthEndpoints.Exist(context, cancellationToken);
+            || HealthMappings.FindAll(context, cancellationToken).Any()
+            || CustomHealthEndpoints.MayExist(context, cancellationToken);
         if (hasProductionEndpoint)
         {
             return null;
         }
 
-        return Finding(call.NameLocation(), Fix, "'MapDefaultEndpoints' (ServiceDefaults template) maps health checks").AsInfo();
+        return CreateFinding(call.GetNameLocation(), Fix, "'MapDefaultEndpoints' (ServiceDefaults template) maps health checks")
+            .WithInfoSeverity();
     }
 
     private static bool IsTemplateMethodInOtherProject(IMethodSymbol method, FactContext context) =>
-        method.Extended() is not null
-        && method.DeclaringClass()
+        method.GetReceiverParameter() is not null
+        && method.GetDeclaringClass()
             is { Name: "Extensions", ContainingNamespace: { Name: "Hosting", ContainingNamespace.Name: "Extensions" } }
         && !SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, context.Compilation.Assembly);
 
@@ -110,7 +131,7 @@ internal sealed class Spof5002() : OperationRule(Rule)
             .DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken))
             .SelectMany(m => m.DescendantNodes().OfType<InvocationExpressionSyntax>())
             .Any(c =>
-                TreeNames.NameOf(c) is { } name
+                SyntaxNameIndex.GetSimpleName(c) is { } name
                 && name.IndexOf("Health", StringComparison.Ordinal) > 0
                 && !name.StartsWith("Add", StringComparison.Ordinal)
                 && !c.Ancestors()

@@ -11,7 +11,7 @@ internal sealed class Spof5003() : OperationRule(Rule)
     private const string Fix =
         "Exclude dependency checks from the liveness endpoint. Use a 'Predicate' for that, and run those checks in the readiness endpoint.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5003",
         DiagnosticSeverity.Info,
         "Liveness check depends on a remote dependency",
@@ -19,56 +19,58 @@ internal sealed class Spof5003() : OperationRule(Rule)
         "A liveness endpoint that checks remote dependencies causes every instance to restart when one of them is down."
     );
 
-    public override IReadOnlyList<string> Calls => HealthMappings.Names;
+    public override IReadOnlyList<string> CalledMethodNames => HealthMappings.MethodNames;
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
 
     /// <summary>Includes libraries, because solutions often keep shared endpoint mappings there.</summary>
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation mapping || !HealthMappings.Is(mapping))
+        if (operation is not IInvocationOperation mapping || !HealthMappings.IsMapping(mapping))
         {
             return null;
         }
 
-        if (HealthMappings.Path(mapping) is not { } path || !HealthPath.IsLiveness(path))
+        if (HealthMappings.GetPath(mapping) is not { } path || !HealthPath.IsLivenessPath(path))
         {
             return null;
         }
 
         if (
-            !RunsAll(mapping.Arguments.Argument("options"))
-            || HealthMappings.IsForDevelopment(mapping, context, cancellationToken)
-            || DependencyChecks.First(context, cancellationToken) is not { } check
+            !RunsAllChecks(mapping.Arguments.FindArgument("options"))
+            || HealthMappings.IsDevelopmentOnly(mapping, context, cancellationToken)
+            || DependencyHealthChecks.FindFirst(context, cancellationToken) is not { } check
         )
         {
             return null;
         }
 
-        return Finding(mapping.NameLocation(), Fix, path, check.TargetMethod.Name)
-            .AlsoAt(check.NameLocation())
-            .With("dependencyKind", "health");
+        return CreateFinding(mapping.GetNameLocation(), Fix, path, check.TargetMethod.Name)
+            .WithAdditionalLocations(check.GetNameLocation())
+            .WithProperty("dependencyKind", "health");
     }
 
     /// <summary>Returns true if there are no options, or if the options are known to filter out no check.</summary>
-    private static bool RunsAll(IOperation? options)
+    private static bool RunsAllChecks(IOperation? options)
     {
-        if (options is null || options.Core().ConstantValue is { HasValue: true, Value: null })
+        if (options is null || options.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: null })
         {
             return true;
         }
 
-        var settings = ObjectSettings.SettingsOfObject(options);
+        var settings = ObjectPropertyValues.FromExpression(options);
         return settings.Origin is IObjectCreationOperation
             && (
                 settings["Predicate"] is not { } predicate
-                || predicate.Core().ConstantValue is { HasValue: true, Value: null }
+                || predicate.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: null }
                 || (
-                    ObjectSettings.Lambda(predicate) is { } lambda
-                    && SourceBodies.Returned(lambda.Body).All(r => r.ConstantValue is { HasValue: true, Value: true })
+                    ObjectPropertyValues.GetLambda(predicate) is { } lambda
+                    && SourceOperations
+                        .GetReturnedValues(lambda.Body)
+                        .All(r => r.ConstantValue is { HasValue: true, Value: true })
                 )
             );
     }

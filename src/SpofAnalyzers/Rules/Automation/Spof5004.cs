@@ -6,12 +6,12 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof5004() : OperationRule(Rule)
 {
-    private const string Setting = "BackgroundServiceExceptionBehavior";
+    private const string ExceptionBehaviorPropertyName = "BackgroundServiceExceptionBehavior";
 
     private const string Fix =
         "Keep the default 'StopHost'. Handle expected failures inside the loop: log them and retry after a delay.";
 
-    internal static readonly DiagnosticDescriptor Rule = Describe(
+    internal static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5004",
         DiagnosticSeverity.Info,
         "Background service failure is ignored",
@@ -19,15 +19,19 @@ internal sealed class Spof5004() : OperationRule(Rule)
         "If the failure of a background service is ignored, its work stops silently and the process is never restarted."
     );
 
-    public override IReadOnlyList<string> Assignments => [Setting];
+    public override IReadOnlyList<string> AssignedMemberNames => [ExceptionBehaviorPropertyName];
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.Extensions.Hosting"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.Extensions.Hosting"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation is ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-        && context.Is(target.Property.ContainingType, "Microsoft.Extensions.Hosting.HostOptions")
-        && value.Core() is IFieldReferenceOperation { Field.Name: "Ignore" }
-        && !DevelopmentOnly.Covers(operation)
-            ? Finding(value.Syntax.GetLocation(), Fix, "The host ignores background service exceptions")
+        && context.IsType(target.Property.ContainingType, "Microsoft.Extensions.Hosting.HostOptions")
+        && value.UnwrapConversionsAndAwaits() is IFieldReferenceOperation { Field.Name: "Ignore" }
+        && !DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            ? CreateFinding(value.Syntax.GetLocation(), Fix, "The host ignores background service exceptions")
             : null;
 }

@@ -8,16 +8,16 @@ internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
     private const string Fix =
         "Catch expected failures inside the loop. Log them and wait before the next iteration. Let other exceptions stop the host.";
 
-    public override IReadOnlyList<string> Bases => ["BackgroundService"];
+    public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService"];
 
-    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
-        BackgroundLoop.Body(type, context, cancellationToken) is { } body
-        && Swallowing(body) is { Syntax: CatchClauseSyntax clause }
-            ? Finding(clause.CatchKeyword.GetLocation(), Fix, $"'{type.Name}' swallows exceptions that end its loop")
+    public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
+        BackgroundLoop.FindExecuteBody(type, context, cancellationToken) is { } body
+        && FindSwallowingCatch(body) is { Syntax: CatchClauseSyntax clause }
+            ? CreateFinding(clause.CatchKeyword.GetLocation(), Fix, $"'{type.Name}' swallows exceptions that end its loop")
             : null;
 
     /// <summary>Returns the catch clause that silently ends the loop and the method, or null.</summary>
-    private static ICatchClauseOperation? Swallowing(IBlockOperation body)
+    private static ICatchClauseOperation? FindSwallowingCatch(IBlockOperation body)
     {
         ITryOperation? last = null;
         foreach (var statement in body.Operations)

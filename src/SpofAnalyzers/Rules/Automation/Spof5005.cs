@@ -6,13 +6,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof5005() : OperationRule(Rule)
 {
-    private const string FixTimeout =
+    private const string ShutdownTimeoutFix =
         "Keep the default shutdown timeout of 30 seconds. If you change it, allow at least the duration of the longest request or job.";
 
-    private const string FixExit =
+    private const string ProcessExitFix =
         "Call 'IHostApplicationLifetime.StopApplication' instead. The host then stops after in-flight work has finished.";
 
-    internal static readonly DiagnosticDescriptor Rule = Describe(
+    internal static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5005",
         DiagnosticSeverity.Info,
         "Shutdown does not wait for in-flight work",
@@ -20,50 +20,58 @@ internal sealed class Spof5005() : OperationRule(Rule)
         "A process that stops immediately loses its in-flight requests and jobs on every deployment, scale-in and node drain."
     );
 
-    public override IReadOnlyList<string> Assignments => ["ShutdownTimeout"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["ShutdownTimeout"];
 
-    public override IReadOnlyList<string> Calls => ["UseShutdownTimeout", "Exit", "Kill"];
+    public override IReadOnlyList<string> CalledMethodNames => ["UseShutdownTimeout", "Exit", "Kill"];
 
-    public override IReadOnlyList<string> Assemblies =>
+    public override IReadOnlyList<string> TriggerAssemblies =>
         ["Microsoft.Extensions.Hosting", "Microsoft.Extensions.Hosting.Abstractions"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
             ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var time }
-                when context.Is(target.Property.ContainingType, "Microsoft.Extensions.Hosting.HostOptions") => OfTimeout(time),
+                when context.IsType(target.Property.ContainingType, "Microsoft.Extensions.Hosting.HostOptions") =>
+                AnalyzeShutdownTimeout(time),
             IInvocationOperation
             {
                 TargetMethod: { Name: "UseShutdownTimeout", ContainingType.Name: "HostingAbstractionsWebHostBuilderExtensions" }
-            } call when call.Arguments.Argument("timeout") is { } time => OfTimeout(time),
+            } call when call.Arguments.FindArgument("timeout") is { } time => AnalyzeShutdownTimeout(time),
             IInvocationOperation call
-                when EndsProcess(call, context) && CodePhase.IsServing(call, context) && !DevelopmentOnly.Covers(call) => Finding(
+                when EndsProcess(call, context)
+                    && CodePhase.RunsWhileServing(call, context)
+                    && !DevelopmentOnlyCode.IsDevelopmentOnly(call) => CreateFinding(
                 call.Syntax.GetLocation(),
-                FixExit,
+                ProcessExitFix,
                 $"'{call.TargetMethod.ContainingType.Name}.{call.TargetMethod.Name}' ends the process immediately",
                 "Call IHostApplicationLifetime.StopApplication instead"
             ),
             _ => null,
         };
 
-    private RuleFinding? OfTimeout(IOperation time) =>
-        IsShort(time) && !DevelopmentOnly.Covers(time)
-            ? Finding(
+    private RuleFinding? AnalyzeShutdownTimeout(IOperation time) =>
+        IsLessThanOneSecond(time) && !DevelopmentOnlyCode.IsDevelopmentOnly(time)
+            ? CreateFinding(
                 time.Syntax.GetLocation(),
-                FixTimeout,
+                ShutdownTimeoutFix,
                 "The shutdown timeout is less than one second",
                 "Keep the default of 30 seconds"
             )
             : null;
 
-    private static bool IsShort(IOperation time) =>
-        time.Seconds() is < 1
-        || time.Core() is IFieldReferenceOperation { Field: { Name: "Zero", ContainingType.Name: "TimeSpan" } };
+    private static bool IsLessThanOneSecond(IOperation time) =>
+        time.GetConstantSeconds() is < 1
+        || time.UnwrapConversionsAndAwaits()
+            is IFieldReferenceOperation { Field: { Name: "Zero", ContainingType.Name: "TimeSpan" } };
 
     private static bool EndsProcess(IInvocationOperation call, FactContext context) =>
-        (call.TargetMethod.Name == "Exit" && context.Is(call.TargetMethod.ContainingType, "System.Environment"))
+        (call.TargetMethod.Name == "Exit" && context.IsType(call.TargetMethod.ContainingType, "System.Environment"))
         || (
             call.TargetMethod.Name == "Kill"
-            && call.Instance?.Core() is IInvocationOperation { TargetMethod.Name: "GetCurrentProcess" }
+            && call.Instance?.UnwrapConversionsAndAwaits() is IInvocationOperation { TargetMethod.Name: "GetCurrentProcess" }
         );
 }

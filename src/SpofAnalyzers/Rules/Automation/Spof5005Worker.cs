@@ -8,7 +8,7 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
     private const string Fix = "Exit the loop when the token is canceled. Pass the token to every call that the loop awaits.";
 
     /// <summary>The leading verbs of methods that change state outside the process.</summary>
-    private static readonly string[] Writing =
+    private static readonly string[] WriteMethodVerbs =
     [
         "Save",
         "Write",
@@ -28,11 +28,11 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
         "Execute",
     ];
 
-    public override IReadOnlyList<string> Bases => ["BackgroundService"];
+    public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService"];
 
-    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
-        if (BackgroundLoop.Method(type) is not { } method)
+        if (BackgroundLoop.FindExecuteMethod(type) is not { } method)
         {
             return null;
         }
@@ -40,20 +40,20 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
         var stoppingToken = method.Parameters[0];
         if (
             stoppingToken.Locations.FirstOrDefault() is not { IsInSource: true } location
-            || BackgroundLoop.Body(type, context, cancellationToken) is not { } body
-            || IsUsed(stoppingToken, body)
+            || BackgroundLoop.FindExecuteBody(type, context, cancellationToken) is not { } body
+            || IsParameterUsed(stoppingToken, body)
         )
         {
             return null;
         }
 
-        var hasEndlessWritingLoop = body.Descendants().OfType<ILoopOperation>().Any(l => NeverEnds(l) && Writes(l));
-        if (!hasEndlessWritingLoop || StopsOtherwise(type))
+        var hasEndlessWritingLoop = body.Descendants().OfType<ILoopOperation>().Any(l => IsEndlessLoop(l) && AwaitsWriteCall(l));
+        if (!hasEndlessWritingLoop || HasOtherStopMechanism(type))
         {
             return null;
         }
 
-        return Finding(
+        return CreateFinding(
             location,
             Fix,
             $"The loop in '{type.Name}' ignores '{stoppingToken.Name}'",
@@ -61,31 +61,31 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
         );
     }
 
-    private static bool IsUsed(IParameterSymbol token, IOperation body) =>
+    private static bool IsParameterUsed(IParameterSymbol token, IOperation body) =>
         body.Descendants()
             .Any(o => o is IParameterReferenceOperation use && SymbolEqualityComparer.Default.Equals(use.Parameter, token));
 
     /// <summary>Returns true for <c>while (true)</c>, <c>for (;;)</c> and a loop on <c>WaitForNextTickAsync</c>.</summary>
-    private static bool NeverEnds(ILoopOperation loop) =>
+    private static bool IsEndlessLoop(ILoopOperation loop) =>
         loop switch
         {
             IWhileLoopOperation { Condition: { } condition } => condition.ConstantValue is { HasValue: true, Value: true }
-                || condition.Core() is IInvocationOperation { TargetMethod.Name: "WaitForNextTickAsync" },
+                || condition.UnwrapConversionsAndAwaits() is IInvocationOperation { TargetMethod.Name: "WaitForNextTickAsync" },
             IForLoopOperation { Condition: null } => true,
             _ => false,
         };
 
-    private static bool Writes(ILoopOperation loop) =>
+    private static bool AwaitsWriteCall(ILoopOperation loop) =>
         loop
             .Body.Descendants()
             .Any(o =>
                 o is IAwaitOperation { Operation: var task }
-                && task.Core() is IInvocationOperation { TargetMethod: var method }
-                && CallVerbs.StartsWithWord(method.Name, Writing)
+                && task.UnwrapConversionsAndAwaits() is IInvocationOperation { TargetMethod: var method }
+                && MethodNameVerbs.StartsWithWord(method.Name, WriteMethodVerbs)
             );
 
     /// <summary>Returns true if the service declares <c>StopAsync</c>, or has a field that can signal shutdown.</summary>
-    private static bool StopsOtherwise(INamedTypeSymbol type) =>
+    private static bool HasOtherStopMechanism(INamedTypeSymbol type) =>
         type.GetMembers("StopAsync").Length > 0
         || type.GetMembers()
             .Any(m =>

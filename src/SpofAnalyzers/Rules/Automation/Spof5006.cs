@@ -10,7 +10,7 @@ internal sealed class Spof5006() : OperationRule(Rule)
     private const string Fix =
         "Migrate once per deployment. Use a job, an init container or a migration bundle that runs before the new version starts.";
 
-    private static readonly string[] Questions =
+    private static readonly string[] DatabaseStatusMethods =
     [
         "GetPendingMigrations",
         "GetPendingMigrationsAsync",
@@ -21,7 +21,7 @@ internal sealed class Spof5006() : OperationRule(Rule)
         "CanConnectAsync",
     ];
 
-    private static readonly string[] Endpoints =
+    private static readonly string[] EndpointMappingMethods =
     [
         "MapGet",
         "MapPost",
@@ -35,7 +35,7 @@ internal sealed class Spof5006() : OperationRule(Rule)
         "MapGroup",
     ];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5006",
         DiagnosticSeverity.Info,
         "Every replica migrates the database at startup",
@@ -44,11 +44,11 @@ internal sealed class Spof5006() : OperationRule(Rule)
         isEnabledByDefault: false
     );
 
-    public override IReadOnlyList<string> Calls => ["Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync"];
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.EntityFrameworkCore"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.EntityFrameworkCore"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation call
@@ -60,10 +60,10 @@ internal sealed class Spof5006() : OperationRule(Rule)
 
         var alwaysRunsAtStartup =
             CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
-            && !IsChosen(call)
-            && !DevelopmentOnly.Covers(call);
-        return alwaysRunsAtStartup && AnswersRequests(context, cancellationToken)
-            ? Finding(call.NameLocation(), Fix, call.TargetMethod.Name)
+            && !MayBeBehindFeatureSwitch(call)
+            && !DevelopmentOnlyCode.IsDevelopmentOnly(call);
+        return alwaysRunsAtStartup && ServesRequests(context, cancellationToken)
+            ? CreateFinding(call.GetNameLocation(), Fix, call.TargetMethod.Name)
             : null;
     }
 
@@ -71,17 +71,17 @@ internal sealed class Spof5006() : OperationRule(Rule)
     /// Returns true if a condition may restrict the call to one of several processes. A condition that only queries the database or
     /// tests for Development does not count.
     /// </summary>
-    private static bool IsChosen(IOperation call)
+    private static bool MayBeBehindFeatureSwitch(IOperation call)
     {
-        for (IOperation? at = call.Parent, below = call; at is not null; below = at, at = at.Parent)
+        for (IOperation? ancestor = call.Parent, child = call; ancestor is not null; child = ancestor, ancestor = ancestor.Parent)
         {
             if (
                 (
-                    at is IConditionalOperation choice
-                    && below != choice.Condition
-                    && DevelopmentOnly.IsTrueInDevelopmentOnly(choice.Condition) is null
-                    && !AsksDatabase(choice.Condition)
-                ) || at is ISwitchCaseOperation or ISwitchExpressionArmOperation
+                    ancestor is IConditionalOperation choice
+                    && child != choice.Condition
+                    && DevelopmentOnlyCode.IsTrueInDevelopmentOnly(choice.Condition) is null
+                    && !QueriesDatabaseStatus(choice.Condition)
+                ) || ancestor is ISwitchCaseOperation or ISwitchExpressionArmOperation
             )
             {
                 return true;
@@ -91,10 +91,13 @@ internal sealed class Spof5006() : OperationRule(Rule)
         return false;
     }
 
-    private static bool AsksDatabase(IOperation condition) =>
-        condition.DescendantsAndSelf().OfType<IInvocationOperation>().Any(c => Questions.Contains(c.TargetMethod.Name));
+    private static bool QueriesDatabaseStatus(IOperation condition) =>
+        condition
+            .DescendantsAndSelf()
+            .OfType<IInvocationOperation>()
+            .Any(c => DatabaseStatusMethods.Contains(c.TargetMethod.Name));
 
     /// <summary>Returns true if the program maps endpoints. A program that only migrates is the recommended fix and is not reported.</summary>
-    private static bool AnswersRequests(FactContext context, CancellationToken cancellationToken) =>
-        Endpoints.Any(n => CallSearch.CallsByName(n, context, cancellationToken).Any());
+    private static bool ServesRequests(FactContext context, CancellationToken cancellationToken) =>
+        EndpointMappingMethods.Any(n => CallSearch.FindCallsByName(n, context, cancellationToken).Any());
 }

@@ -6,12 +6,12 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof5007() : OperationRule(Rule)
 {
-    private const string FixStore =
+    private const string DataStoreFix =
         "Publish it as a managed resource. Use an 'AddAzure*' method, or 'AddConnectionString' in publish mode for your own cluster. If it is only for development, call 'ExcludeFromManifest'.";
 
-    private const string FixProject = "Add 'WithReplicas(2)', or set the replica count in the 'PublishAs*' call.";
+    private const string ProjectReplicasFix = "Add 'WithReplicas(2)', or set the replica count in the 'PublishAs*' call.";
 
-    private static readonly string[] Stores =
+    private static readonly string[] DataStoreMethods =
     [
         "AddPostgres",
         "AddSqlServer",
@@ -30,7 +30,7 @@ internal sealed class Spof5007() : OperationRule(Rule)
         "AddKeycloak",
     ];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5007",
         DiagnosticSeverity.Info,
         "AppHost resource deploys as a single container",
@@ -38,29 +38,29 @@ internal sealed class Spof5007() : OperationRule(Rule)
         "An Aspire AppHost resource that others depend on is deployed as a single container or replica."
     );
 
-    public override IReadOnlyList<string> Calls { get; } = [.. Stores, "AddProject"];
+    public override IReadOnlyList<string> CalledMethodNames { get; } = [.. DataStoreMethods, "AddProject"];
 
-    public override IReadOnlyList<string> Assemblies => ["Aspire.Hosting"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Aspire.Hosting"];
 
     /// <summary>Includes tools, because an AppHost serves no requests and is classified as one.</summary>
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Tool;
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation { TargetMethod: { } method } call
-            || !method.Extends("IDistributedApplicationBuilder")
-            || call.Arguments.Argument("name")?.ConstantValue is not { HasValue: true, Value: string name }
-            || IsChosen(call)
-            || DevelopmentOnly.Covers(call)
+            || !method.IsExtensionOn("IDistributedApplicationBuilder")
+            || call.Arguments.FindArgument("name")?.ConstantValue is not { HasValue: true, Value: string name }
+            || IsConditional(call)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
         )
         {
             return null;
         }
 
-        var uses = ResourceUses.UsesOfResource(call);
-        if (uses.IsUnclear || uses.Calls.Any(c => PublishesOtherwise(c.TargetMethod.Name) || IsChosen(c)))
+        var uses = AspireResourceUsage.Collect(call);
+        if (uses.HasUntrackedUse || uses.Calls.Any(c => ChangesPublishing(c.TargetMethod.Name) || IsConditional(c)))
         {
             return null;
         }
@@ -72,41 +72,52 @@ internal sealed class Spof5007() : OperationRule(Rule)
                 return null;
             }
 
-            return Finding(
-                    call.NameLocation(),
-                    FixStore,
+            return CreateFinding(
+                    call.GetNameLocation(),
+                    DataStoreFix,
                     name,
                     "container",
                     "it is unavailable to every project that references it",
                     "Publish it as a managed resource"
                 )
-                .With("dependencyKind", "store")
-                .With("host", name);
+                .WithProperty("dependencyKind", "store")
+                .WithProperty("host", name);
         }
 
-        if (uses.Call("WithExternalHttpEndpoints") is null || !IsOneInstance(uses.Call("WithReplicas")))
+        if (uses.FindCall("WithExternalHttpEndpoints") is null || !IsSingleReplica(uses.FindCall("WithReplicas")))
         {
             return null;
         }
 
-        return Finding(call.NameLocation(), FixProject, name, "replica", "its public endpoints are down", "Add WithReplicas(2)");
+        return CreateFinding(
+            call.GetNameLocation(),
+            ProjectReplicasFix,
+            name,
+            "replica",
+            "its public endpoints are down",
+            "Add WithReplicas(2)"
+        );
     }
 
     /// <summary>Returns true if there is no <c>WithReplicas</c> call, which means one replica, or if its count is below two.</summary>
-    private static bool IsOneInstance(IInvocationOperation? replicas) =>
-        replicas is null || replicas.Arguments.Argument("replicas").ConstantNumber() is < 2;
+    private static bool IsSingleReplica(IInvocationOperation? replicas) =>
+        replicas is null || replicas.Arguments.FindArgument("replicas").GetConstantInt32() is < 2;
 
-    private static bool PublishesOtherwise(string method) =>
+    private static bool ChangesPublishing(string method) =>
         method.StartsWith("PublishAs", StringComparison.Ordinal)
         || method.StartsWith("AsAzure", StringComparison.Ordinal)
         || method == "ExcludeFromManifest";
 
     /// <summary>Returns true inside any conditional branch, such as a test for publish mode. The deployed resource is then unknown.</summary>
-    private static bool IsChosen(IOperation operation)
+    private static bool IsConditional(IOperation operation)
     {
-        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        for (
+            IOperation? ancestor = operation.Parent, child = operation;
+            ancestor is not null;
+            child = ancestor, ancestor = ancestor.Parent
+        )
         {
-            if (at is IConditionalOperation choice && below != choice.Condition)
+            if (ancestor is IConditionalOperation choice && child != choice.Condition)
             {
                 return true;
             }

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF5008: Lists the dependencies of each route, consumer and job, as far as one compilation shows them.</summary>
 internal sealed class Spof5008() : FactRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5008",
         DiagnosticSeverity.Info,
         "Dependencies of a route",
@@ -18,15 +18,18 @@ internal sealed class Spof5008() : FactRule(Rule)
     );
 
     /// <summary>Returns no findings, because the tool analyzes entry points across all projects and has its own report.</summary>
-    public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) => [];
+    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) => [];
 
-    public override IEnumerable<RuleFinding> JudgeOperation(
+    public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
-    ) => operation is IInvocationOperation { IsImplicit: false } ? NotesAt(operation.Syntax, context, cancellationToken) : [];
+    ) =>
+        operation is IInvocationOperation { IsImplicit: false }
+            ? CreateFindingsForEntryPoint(operation.Syntax, context, cancellationToken)
+            : [];
 
-    public override IEnumerable<RuleFinding> JudgeType(
+    public override IEnumerable<RuleFinding> AnalyzeType(
         INamedTypeSymbol type,
         FactContext context,
         CancellationToken cancellationToken
@@ -35,28 +38,35 @@ internal sealed class Spof5008() : FactRule(Rule)
             .DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken))
             .OfType<TypeDeclarationSyntax>()
             .SelectMany(part => part.Members.OfType<MethodDeclarationSyntax>().Append<SyntaxNode>(part))
-            .SelectMany(node => NotesAt(node, context, cancellationToken));
+            .SelectMany(node => CreateFindingsForEntryPoint(node, context, cancellationToken));
 
-    private IEnumerable<RuleFinding> NotesAt(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        from fact in context.GetOrCreate(c => EntriesByPlace(c, cancellationToken))[node]
-        let needs = fact
-            .Dependencies.GroupBy(WordsOf, n => $"'{(n.Dependency.Template ?? n.Dependency).Id}'")
-            .Select(g => g.Key + " " + MessageText.ListNames(g.Distinct()))
-        select Finding(
-            NameOf(node),
+    private IEnumerable<RuleFinding> CreateFindingsForEntryPoint(
+        SyntaxNode node,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        from fact in context.GetOrCreate(c => AnalyzeEntryPoints(c, cancellationToken))[node]
+        let dependencyPhrases = fact
+            .Dependencies.GroupBy(DescribeDependencyStrength, n => $"'{(n.Dependency.RefinedFrom ?? n.Dependency).Id}'")
+            .Select(g => g.Key + " " + DiagnosticMessageFormatter.ListNames(g.Distinct()))
+        select CreateFinding(
+            GetNameLocation(node),
             "Add a fallback to the route, or make its dependencies redundant.",
             fact.Entry.Name,
-            string.Join(". It ", needs)
+            string.Join(". It ", dependencyPhrases)
         );
 
-    private static ILookup<SyntaxNode, EntryResult> EntriesByPlace(FactContext context, CancellationToken cancellationToken)
+    private static ILookup<SyntaxNode, EntryPointAnalysisResult> AnalyzeEntryPoints(
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees];
         var (clients, _) = HttpFacts.Extract(context, trees, cancellationToken);
         RemoteDependency[] dependencies =
         [
             .. clients.Facts.Where(c => !c.IsDevelopmentOnly).Select(c => DeclaredDependencies.FromClient(c.Name, c, c.Calls)),
-            .. ConnectionFacts
+            .. ConnectionExtractor
                 .Extract(context, trees, cancellationToken)
                 .Facts.Where(c => !c.IsDevelopmentOnly)
                 .Select(c =>
@@ -73,17 +83,18 @@ internal sealed class Spof5008() : FactRule(Rule)
             .ToLookup(result => result.Entry.Location);
     }
 
-    private static string WordsOf(EntryDependency need) =>
+    private static string DescribeDependencyStrength(EntryDependency need) =>
         need switch
         {
-            { Need: Need.Hard, When: [] } => "requires",
-            { Need: Need.Hard, When: [var choice, ..] } => $"requires (depending on '{choice.Variable.Key}')",
-            { Need: Need.Soft } => "has a soft dependency on",
-            { Need: Need.Start } => "initially needs",
+            { Strength: CallDependencyStrength.Hard, RequiredSettings: [] } => "requires",
+            { Strength: CallDependencyStrength.Hard, RequiredSettings: [var choice, ..] } =>
+                $"requires (depending on '{choice.Variable.Key}')",
+            { Strength: CallDependencyStrength.Soft } => "has a soft dependency on",
+            { Strength: CallDependencyStrength.Start } => "initially needs",
             _ => "may need",
         };
 
-    private static Location NameOf(SyntaxNode node) =>
+    private static Location GetNameLocation(SyntaxNode node) =>
         node switch
         {
             InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax call } => call.Name.GetLocation(),

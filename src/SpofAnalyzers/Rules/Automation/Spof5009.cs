@@ -10,7 +10,7 @@ internal sealed class Spof5009() : TypeRule(Rule)
 {
     private const string Fix = "Catch the exception inside the loop. Log it and wait before the next iteration.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF5009",
         DiagnosticSeverity.Warning,
         "Failed remote call in a background service stops the host",
@@ -18,42 +18,43 @@ internal sealed class Spof5009() : TypeRule(Rule)
         "Since .NET 6, an unhandled exception in a background service stops the host."
     );
 
-    private static readonly string[] WebHosts = ["WebApplication", "IApplicationBuilder", "WebHost"];
+    private static readonly string[] WebHostTypeNames = ["WebApplication", "IApplicationBuilder", "WebHost"];
 
-    public override IReadOnlyList<string> Bases => ["BackgroundService"];
+    public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService"];
 
-    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            !AnswersRequests(context, cancellationToken)
-            || BackgroundLoop.Body(type, context, cancellationToken) is not { } body
-            || NamesInCode.NamesInCompilation(context).Mentions("BackgroundServiceExceptionBehavior", cancellationToken)
+            !ServesRequests(context, cancellationToken)
+            || BackgroundLoop.FindExecuteBody(type, context, cancellationToken) is not { } body
+            || CompilationIdentifiers.Get(context).Contains("BackgroundServiceExceptionBehavior", cancellationToken)
         )
         {
             return null;
         }
 
-        var work = new RemoteWork(context, cancellationToken);
-        var loops = body.InThisFunction()
+        var work = new UnhandledRemoteCallFinder(context, cancellationToken);
+        var loops = body.GetOperationsInSameFunction()
             .Where(o =>
                 o
                     is IWhileLoopOperation
                         or IForEachLoopOperation { IsAsynchronous: true }
                         or IForLoopOperation { Condition: null }
             );
-        if (loops.Select(work.FailingIn).FirstOrDefault(c => c is not null) is not { } call)
+        if (loops.Select(work.FindUnhandledRemoteCall).FirstOrDefault(c => c is not null) is not { } call)
         {
             return null;
         }
 
-        return Finding(type.Locations[0], Fix, type.Name, call.TargetMethod.Name).AlsoAt(call.NameLocation());
+        return CreateFinding(type.Locations[0], Fix, type.Name, call.TargetMethod.Name)
+            .WithAdditionalLocations(call.GetNameLocation());
     }
 
     /// <summary>Returns true if the process may serve requests. A process that only runs the loop can safely exit and restart.</summary>
-    private static bool AnswersRequests(FactContext context, CancellationToken cancellationToken) =>
-        context.Options.IsLayer
+    private static bool ServesRequests(FactContext context, CancellationToken cancellationToken) =>
+        context.Options.IsServerLibrary
         || context
-            .Sources.Users.Prepend(context.Compilation)
+            .Sources.ReferencingCompilations.Prepend(context.Compilation)
             .SelectMany(c => c.SyntaxTrees)
-            .Any(t => WebHosts.Any(n => NameMentions.MentionsOfName(n, t, cancellationToken).Any()));
+            .Any(t => WebHostTypeNames.Any(n => IdentifierSearch.FindIdentifiers(n, t, cancellationToken).Any()));
 }

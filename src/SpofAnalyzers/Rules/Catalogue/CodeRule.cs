@@ -8,14 +8,14 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     public DiagnosticDescriptor Descriptor { get; } = descriptor;
 
     /// <summary>The simple names of assemblies, of which the project must reference one for the rule to run. If empty, it always runs.</summary>
-    public virtual IReadOnlyList<string> Assemblies => [];
+    public virtual IReadOnlyList<string> TriggerAssemblies => [];
 
     /// <summary>True for a rule that is disabled by default, but that the tool still reports if several replicas run.</summary>
-    public virtual bool IsOnWithSeveralInstances => false;
+    public virtual bool IsEnabledForMultipleReplicas => false;
 
-    /// <summary>Returns true if <see cref="Assemblies"/> is empty, or if the project references one of them.</summary>
-    public bool IsReferenced(FactContext context) =>
-        Assemblies.Count == 0 || Assemblies.Any(context.ReferencedAssemblies.Contains);
+    /// <summary>Returns true if <see cref="TriggerAssemblies"/> is empty, or if the project references one of them.</summary>
+    public bool HasTriggerAssembly(FactContext context) =>
+        TriggerAssemblies.Count == 0 || TriggerAssemblies.Any(context.ReferencedAssemblies.Contains);
 
     /// <summary>Returns true if the rule applies to the project. By default, it applies only to server applications.</summary>
     public virtual bool AppliesTo(FactContext context) => context.Options.ApplicationKind == ApplicationKind.Server;
@@ -24,28 +24,28 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     /// <param name="id">The rule ID, such as <c>SPOF2001</c>. It also determines the help link.</param>
     /// <param name="severity">The default severity. An individual finding can override it.</param>
     /// <param name="title">A short statement of the problem.</param>
-    /// <param name="message">The message format, which states the problem, consequence and action. See <see cref="MessageText"/>.</param>
+    /// <param name="message">The message format, which states the problem, consequence and action. See <see cref="DiagnosticMessageFormatter"/>.</param>
     /// <param name="description">One sentence that explains why the problem matters.</param>
     /// <param name="isEnabledByDefault">False for an opt-in rule.</param>
-    protected static DiagnosticDescriptor Describe(
+    protected static DiagnosticDescriptor CreateDescriptor(
         string id,
         DiagnosticSeverity severity,
         string title,
         string message,
         string description,
         bool isEnabledByDefault = true
-    ) => new(id, title, message, "Reliability", severity, isEnabledByDefault, description, PublicAddress.OfRule(id));
+    ) => new(id, title, message, "Reliability", severity, isEnabledByDefault, description, ProjectUrls.GetRuleHelpUrl(id));
 
     /// <summary>Creates a finding of this rule with its default severity.</summary>
-    /// <param name="at">The location to report.</param>
+    /// <param name="location">The location to report.</param>
     /// <param name="fix">The recommended fix, in one or two sentences.</param>
     /// <param name="arguments">The arguments of the message format.</param>
-    protected RuleFinding Finding(Location at, string fix, params string[] arguments) =>
+    protected RuleFinding CreateFinding(Location location, string fix, params string[] arguments) =>
         new(
             Descriptor,
             fix,
             Descriptor.DefaultSeverity,
-            at,
+            location,
             ImmutableArray<Location>.Empty,
             arguments.ToImmutableArray(),
             ImmutableDictionary<string, string?>.Empty
@@ -56,40 +56,40 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
 internal abstract class OperationRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
     /// <summary>The names of the methods whose calls are analyzed.</summary>
-    public virtual IReadOnlyList<string> Calls => [];
+    public virtual IReadOnlyList<string> CalledMethodNames => [];
 
     /// <summary>The simple names of the types whose creations are analyzed.</summary>
-    public virtual IReadOnlyList<string> Creations => [];
+    public virtual IReadOnlyList<string> CreatedTypeNames => [];
 
     /// <summary>The names of the properties and fields whose assignments are analyzed, including those in object initializers.</summary>
-    public virtual IReadOnlyList<string> Assignments => [];
+    public virtual IReadOnlyList<string> AssignedMemberNames => [];
 
-    /// <summary>Returns the names that library models add to <see cref="Calls"/>.</summary>
+    /// <summary>Returns the names that library models add to <see cref="CalledMethodNames"/>.</summary>
     public virtual IEnumerable<string> GetModeledCalls(LibraryModels models) => [];
 
-    /// <summary>Returns the names that library models add to <see cref="Creations"/>.</summary>
+    /// <summary>Returns the names that library models add to <see cref="CreatedTypeNames"/>.</summary>
     public virtual IEnumerable<string> GetModeledCreations(LibraryModels models) => [];
 
-    /// <summary>Returns the names that library models add to <see cref="Assignments"/>.</summary>
+    /// <summary>Returns the names that library models add to <see cref="AssignedMemberNames"/>.</summary>
     public virtual IEnumerable<string> GetModeledAssignments(LibraryModels models) => [];
 
     /// <summary>
     /// Returns false if syntax alone shows that the rule does not apply to a node with a matching name. It is called before binding, so
     /// that rules with common names stay cheap.
     /// </summary>
-    public virtual bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) => true;
+    public virtual bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) => true;
 
     /// <summary>Analyzes an operation whose name matches. Returns null if there is nothing to report.</summary>
-    public abstract RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken);
+    public abstract RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken);
 }
 
 /// <summary>Represents a rule that is triggered by a class declaration.</summary>
 internal abstract class TypeRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
     /// <summary>The simple names of the base classes and interfaces whose direct and indirect subclasses are analyzed.</summary>
-    public abstract IReadOnlyList<string> Bases { get; }
+    public abstract IReadOnlyList<string> BaseTypeNames { get; }
 
-    public abstract RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken);
+    public abstract RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken);
 }
 
 /// <summary>Represents a rule that analyzes the values of one configuration file.</summary>
@@ -98,7 +98,7 @@ internal abstract class SettingsRule(DiagnosticDescriptor descriptor) : CodeRule
     /// <summary>Returns the findings for one configuration file.</summary>
     /// <param name="path">The path of the file, as in <see cref="ConfigurationValue.Path"/>.</param>
     /// <param name="context">The compilation. Its configuration contains the values of all files.</param>
-    public abstract IEnumerable<RuleFinding> JudgeSettings(string path, FactContext context);
+    public abstract IEnumerable<RuleFinding> AnalyzeSettings(string path, FactContext context);
 }
 
 /// <summary>
@@ -108,17 +108,17 @@ internal abstract class SettingsRule(DiagnosticDescriptor descriptor) : CodeRule
 internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
     /// <summary>Returns the findings for a whole compilation, in the order of the facts.</summary>
-    public abstract IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context);
+    public abstract IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context);
 
     /// <summary>Returns the findings for the facts of one invocation, object creation or assignment.</summary>
-    public virtual IEnumerable<RuleFinding> JudgeOperation(
+    public virtual IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
     ) => [];
 
     /// <summary>Returns the findings for the facts of one type.</summary>
-    public virtual IEnumerable<RuleFinding> JudgeType(
+    public virtual IEnumerable<RuleFinding> AnalyzeType(
         INamedTypeSymbol type,
         FactContext context,
         CancellationToken cancellationToken

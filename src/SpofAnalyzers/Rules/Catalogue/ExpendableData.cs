@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Recognizes data whose loss does no harm, such as telemetry, by the name of its type or member.</summary>
 internal static class ExpendableData
 {
-    private static readonly HashSet<string> Words =
+    private static readonly HashSet<string> ExpendableDataWords =
     [
         "analytics",
         "cache",
@@ -22,6 +22,8 @@ internal static class ExpendableData
     ];
 
     /// <summary>Returns true if a word of a name, in the singular or plural, denotes such data.</summary>
-    public static bool IsNamedBy(string name) =>
-        KeyWords.SplitIntoWords(name).Any(word => Words.Contains(word) || Words.Contains(word.TrimEnd('s')));
+    public static bool IsExpendableName(string name) =>
+        NameTokenizer
+            .SplitIntoWords(name)
+            .Any(word => ExpendableDataWords.Contains(word) || ExpendableDataWords.Contains(word.TrimEnd('s')));
 }

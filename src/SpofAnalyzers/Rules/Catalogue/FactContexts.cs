@@ -8,43 +8,49 @@ namespace SpofAnalyzers.Rules;
 internal static class FactContexts
 {
     /// <summary>The contexts that all rules share. The key omits the options, because they never change for a compilation.</summary>
-    private static readonly ConditionalWeakTable<Compilation, StrongBox<FactContext?>> Shared = new();
+    private static readonly ConditionalWeakTable<Compilation, StrongBox<FactContext?>> ContextsByCompilation = new();
 
     /// <summary>Returns the shared context, or null for test and benchmark projects, which are not analyzed.</summary>
-    public static FactContext? ContextOfCompilation(Compilation compilation, AnalyzerOptions options) =>
-        Shared.GetValue(compilation, c => new StrongBox<FactContext?>(Create(c, options))).Value;
+    public static FactContext? GetOrCreate(Compilation compilation, AnalyzerOptions options) =>
+        ContextsByCompilation.GetValue(compilation, c => new StrongBox<FactContext?>(Create(c, options))).Value;
 
     private static FactContext? Create(Compilation compilation, AnalyzerOptions options)
     {
         var reader = new OptionReader(options.AnalyzerConfigOptionsProvider, compilation.SyntaxTrees.FirstOrDefault());
-        if (ProjectShape.IsTest(compilation, reader))
+        if (ProjectKindDetector.IsTestProject(compilation, reader))
         {
             return null;
         }
 
-        var kind = ProjectShape.Kind(compilation, reader);
-        var catalogues = Catalogue.In(Files(options));
+        var kind = ProjectKindDetector.GetApplicationKind(compilation, reader);
+        var catalogues = ParsedCatalog.ReadInPrecedenceOrder(ReadAdditionalFiles(options));
         var models = LibraryModels.BuiltIn.With(catalogues.SelectMany(c => c.Libraries));
-        var isLayer = kind == ApplicationKind.Library && ProjectShape.IsLayer(compilation, reader, models);
-        var own = reader.List(OptionKeys.InternalDomains) is null ? OwnDomains.Infer(compilation, reader) : [];
+        var isLayer = kind == ApplicationKind.Library && ProjectKindDetector.IsServerLayerLibrary(compilation, reader, models);
+        var ownDomains = reader.GetList(OptionKeys.InternalDomains) is null
+            ? OwnedDomainInference.Infer(compilation, reader)
+            : [];
         var defaults = FactOptions.Default with
         {
             ApplicationKind = isLayer ? ApplicationKind.Server : kind,
-            IsLayer = isLayer,
+            IsServerLibrary = isLayer,
             Models = models,
-            Hosts = new HostContext(own, [], []),
+            Hosts = new HostClassifierOptions(ownDomains, [], []),
         };
         var settings = FactOptionsReader.Read(reader, catalogues, defaults);
-        return new FactContext(compilation, ConfigurationView.FromFiles(Files(options), settings.IgnoredEnvironments), settings);
+        return new FactContext(
+            compilation,
+            ConfigurationView.FromFiles(ReadAdditionalFiles(options), settings.IgnoredEnvironments),
+            settings
+        );
     }
 
-    private static IEnumerable<(string Path, SourceText Text)> Files(AnalyzerOptions options)
+    private static IEnumerable<(string Path, SourceText Text)> ReadAdditionalFiles(AnalyzerOptions options)
     {
         foreach (var file in options.AdditionalFiles)
         {
             // Other JSON files can be large and are irrelevant, so their text is not read.
             if (
-                (ConfigurationFileName.Parse(file.Path) is not null || Catalogue.IsCatalogue(file.Path))
+                (ConfigurationFileName.Parse(file.Path) is not null || ParsedCatalog.IsCatalogPath(file.Path))
                 && file.GetText() is { } text
             )
             {

@@ -21,30 +21,34 @@ internal sealed record RuleFinding(
 )
 {
     /// <summary>True if the code alone shows no problem. Only the tool reports the finding, once it knows the deployment.</summary>
-    public bool IsOpen { get; init; }
+    public bool DependsOnDeployment { get; init; }
 
     /// <summary>The connection whose connection string a deployment may override, or null if there is none.</summary>
     public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
 
-    /// <summary>The values that <see cref="WithSeveralInstances"/> sets, or null if the number of replicas does not matter.</summary>
-    public (string Consequence, string? Path)? Replicated { get; init; }
+    /// <summary>The values that <see cref="WithMultiReplicaImpact"/> sets, or null if the number of replicas does not matter.</summary>
+    public (string Consequence, string? Path)? MultiReplicaImpact { get; init; }
 
     /// <summary>Returns a copy that records what goes wrong if several replicas run. The tool then reports a warning.</summary>
     /// <param name="consequence">The text that completes the sentence "… runs 3 replicas:".</param>
     /// <param name="path">
     /// The path at which a shared volume solves the problem. Empty if the path is unknown, and null if a volume does not help.
     /// </param>
-    public RuleFinding WithSeveralInstances(string consequence, string? path = null) =>
+    public RuleFinding WithMultiReplicaImpact(string consequence, string? path = null) =>
         this with
         {
-            Replicated = (consequence, path),
+            MultiReplicaImpact = (consequence, path),
         };
 
     /// <summary>Returns a copy with the given diagnostic property set.</summary>
-    public RuleFinding With(string property, string? value) => this with { Properties = Properties.SetItem(property, value) };
+    public RuleFinding WithProperty(string property, string? value) =>
+        this with
+        {
+            Properties = Properties.SetItem(property, value),
+        };
 
     /// <summary>Returns a copy with Info severity, which a default build does not show.</summary>
-    public RuleFinding AsInfo() => this with { Severity = DiagnosticSeverity.Info };
+    public RuleFinding WithInfoSeverity() => this with { Severity = DiagnosticSeverity.Info };
 
     /// <summary>
     /// Returns the finding as a warning if a settings file supplies its host. For a host in code, SPOF1001 or SPOF1002 already warns.
@@ -58,20 +62,24 @@ internal sealed record RuleFinding(
             : this;
 
     /// <summary>Returns a copy with the given additional locations.</summary>
-    public RuleFinding AlsoAt(params Location[] places) => this with { AdditionalLocations = places.ToImmutableArray() };
+    public RuleFinding WithAdditionalLocations(params Location[] locations) =>
+        this with
+        {
+            AdditionalLocations = locations.ToImmutableArray(),
+        };
 
     /// <summary>
     /// Returns the finding with a location inside the compilation. If its location is in another project, the first additional location
     /// in the compilation replaces it. Returns null if there is none, because an analyzer cannot report in other projects.
     /// </summary>
-    public RuleFinding? In(Compilation compilation)
+    public RuleFinding? RelocateInto(Compilation compilation)
     {
-        if (IsIn(compilation, Location))
+        if (ContainsLocation(compilation, Location))
         {
             return this;
         }
 
-        var own = AdditionalLocations.FirstOrDefault(l => IsIn(compilation, l));
+        var own = AdditionalLocations.FirstOrDefault(l => ContainsLocation(compilation, l));
         return own is null
             ? null
             : this with
@@ -82,13 +90,13 @@ internal sealed record RuleFinding(
     }
 
     /// <summary>
-    /// Formats the message within <see cref="MessageText.MaxLength"/> characters. Returns an empty string for a finding about a
+    /// Formats the message within <see cref="DiagnosticMessageFormatter.MaxLength"/> characters. Returns an empty string for a finding about a
     /// connection that depends on the deployment, because its arguments are not known yet.
     /// </summary>
     public string FormatMessage() =>
-        this is { IsOpen: true, Connection: not null }
+        this is { DependsOnDeployment: true, Connection: not null }
             ? ""
-            : MessageText.Format(Rule.MessageFormat.ToString(CultureInfo.InvariantCulture), Arguments);
+            : DiagnosticMessageFormatter.Format(Rule.MessageFormat.ToString(CultureInfo.InvariantCulture), Arguments);
 
     public Diagnostic ToDiagnostic(Compilation compilation) =>
         Diagnostic.Create(
@@ -103,11 +111,11 @@ internal sealed record RuleFinding(
             Rule.Description,
             Rule.HelpLinkUri,
             Location,
-            AdditionalLocations.Where(l => IsIn(compilation, l)),
+            AdditionalLocations.Where(l => ContainsLocation(compilation, l)),
             Rule.CustomTags,
             Properties
         );
 
-    private static bool IsIn(Compilation compilation, Location location) =>
+    private static bool ContainsLocation(Compilation compilation, Location location) =>
         location.SourceTree is not { } tree || compilation.ContainsSyntaxTree(tree);
 }

@@ -11,37 +11,37 @@ internal sealed class RuleTable
     public RuleTable(IReadOnlyList<CodeRule> rules, LibraryModels models)
     {
         var operations = rules.OfType<OperationRule>().ToArray();
-        _calls = ByName(operations, r => r.Calls.Union(r.GetModeledCalls(models)));
-        _creations = ByName(operations, r => r.Creations.Union(r.GetModeledCreations(models)));
-        _assignments = ByName(operations, r => r.Assignments.Union(r.GetModeledAssignments(models)));
-        _bases = ByName(rules.OfType<TypeRule>(), r => r.Bases);
-        Settings = [.. rules.OfType<SettingsRule>()];
+        _calls = IndexByName(operations, r => r.CalledMethodNames.Union(r.GetModeledCalls(models)));
+        _creations = IndexByName(operations, r => r.CreatedTypeNames.Union(r.GetModeledCreations(models)));
+        _assignments = IndexByName(operations, r => r.AssignedMemberNames.Union(r.GetModeledAssignments(models)));
+        _bases = IndexByName(rules.OfType<TypeRule>(), r => r.BaseTypeNames);
+        SettingsRules = [.. rules.OfType<SettingsRule>()];
     }
 
-    public IReadOnlyList<SettingsRule> Settings { get; }
+    public IReadOnlyList<SettingsRule> SettingsRules { get; }
 
-    public IEnumerable<KeyValuePair<string, OperationRule[]>> CallNames => _calls;
+    public IEnumerable<KeyValuePair<string, OperationRule[]>> RulesByCalledMethod => _calls;
 
-    public IEnumerable<KeyValuePair<string, OperationRule[]>> CreationNames => _creations;
+    public IEnumerable<KeyValuePair<string, OperationRule[]>> RulesByCreatedType => _creations;
 
-    public IEnumerable<KeyValuePair<string, OperationRule[]>> AssignmentNames => _assignments;
+    public IEnumerable<KeyValuePair<string, OperationRule[]>> RulesByAssignedMember => _assignments;
 
-    public bool HasCalls => _calls.Count > 0;
+    public bool HasCallRules => _calls.Count > 0;
 
-    public bool HasCreations => _creations.Count > 0;
+    public bool HasCreationRules => _creations.Count > 0;
 
-    public bool HasAssignments => _assignments.Count > 0;
+    public bool HasAssignmentRules => _assignments.Count > 0;
 
-    public bool HasTypes => _bases.Count > 0;
+    public bool HasTypeRules => _bases.Count > 0;
 
-    public OperationRule[] OfCall(string method) => _calls.TryGetValue(method, out var rules) ? rules : [];
+    public OperationRule[] GetRulesForCall(string method) => _calls.TryGetValue(method, out var rules) ? rules : [];
 
-    public OperationRule[] OfCreation(string type) => _creations.TryGetValue(type, out var rules) ? rules : [];
+    public OperationRule[] GetRulesForCreation(string type) => _creations.TryGetValue(type, out var rules) ? rules : [];
 
-    public OperationRule[] OfAssignment(string member) => _assignments.TryGetValue(member, out var rules) ? rules : [];
+    public OperationRule[] GetRulesForAssignment(string member) => _assignments.TryGetValue(member, out var rules) ? rules : [];
 
     /// <summary>Returns the distinct rules that match a base class or an interface of the type.</summary>
-    public IEnumerable<TypeRule> OfType(INamedTypeSymbol type)
+    public IEnumerable<TypeRule> GetRulesForType(INamedTypeSymbol type)
     {
         HashSet<TypeRule>? found = null;
         for (var at = type.BaseType; at is { SpecialType: SpecialType.None }; at = at.BaseType)
@@ -65,9 +65,9 @@ internal sealed class RuleTable
         }
     }
 
-    private static Dictionary<string, T[]> ByName<T>(IEnumerable<T> rules, Func<T, IEnumerable<string>> names) =>
+    private static Dictionary<string, T[]> IndexByName<T>(IEnumerable<T> rules, Func<T, IEnumerable<string>> getNames) =>
         rules
-            .SelectMany(r => names(r).Select(n => (Name: n, Rule: r)))
+            .SelectMany(r => getNames(r).Select(n => (Name: n, Rule: r)))
             .GroupBy(p => p.Name, p => p.Rule, StringComparer.Ordinal)
             .ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
 }

@@ -11,13 +11,13 @@ public abstract class SpofAnalyzer : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(start =>
         {
-            if (FactContexts.ContextOfCompilation(start.Compilation, start.Options) is { } facts)
+            if (FactContexts.GetOrCreate(start.Compilation, start.Options) is { } facts)
             {
-                Start(start, facts);
+                RegisterActions(start, facts);
             }
         });
     }
 
     /// <summary>Registers the analysis actions that apply to the compilation.</summary>
-    private protected abstract void Start(CompilationStartAnalysisContext context, FactContext facts);
+    private protected abstract void RegisterActions(CompilationStartAnalysisContext context, FactContext facts);
 }

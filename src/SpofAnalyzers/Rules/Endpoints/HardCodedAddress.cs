@@ -9,12 +9,12 @@ internal static class HardCodedAddress
     /// Returns the constant endpoint that a sink receives. Returns null for other sources, overridable defaults, relative addresses,
     /// lists of hosts, and code that runs only in development.
     /// </summary>
-    public static ParsedEndpoint? EndpointOfSink(EndpointSink sink, FactContext context)
+    public static ParsedEndpoint? GetConstantEndpoint(EndpointSink sink, FactContext context)
     {
         if (
             context.Options.ApplicationKind is not (ApplicationKind.Server or ApplicationKind.Client)
             || sink.IsDevelopmentOnly
-            || sink.IsDefault
+            || sink.IsUsedOnlyWhenUnconfigured
         )
         {
             return null;
@@ -25,24 +25,26 @@ internal static class HardCodedAddress
             return null;
         }
 
-        return IsOverridable(sink.Address.Location) || IsForDebugBuilds(sink.Address.Location) ? null : OneHost(text, sink);
+        return IsOverridable(sink.Address.Location) || IsForDebugBuilds(sink.Address.Location)
+            ? null
+            : ParseSingleEndpoint(text, sink);
     }
 
     private static bool IsForDebugBuilds(Location literal) =>
-        literal.SourceTree is { } tree && DevelopmentOnly.IsUnderDebugDirective(tree.GetRoot().FindNode(literal.SourceSpan));
+        literal.SourceTree is { } tree && DevelopmentOnlyCode.IsUnderDebugDirective(tree.GetRoot().FindNode(literal.SourceSpan));
 
-    private static ParsedEndpoint? OneHost(string text, EndpointSink sink)
+    private static ParsedEndpoint? ParseSingleEndpoint(string text, EndpointSink sink)
     {
         // An IPv6 address without brackets, such as "fd12::1" for IPAddress.Parse, cannot be any other kind of address.
         var name = HostClassifier.Normalize(text);
-        if (name.IndexOf(':') >= 0 && HostClassifier.ParseAddress(name) is not null)
+        if (name.IndexOf(':') >= 0 && HostClassifier.ParseIpAddress(name) is not null)
         {
             return new ParsedEndpoint(name);
         }
 
         // A property of a connection string builder holds only the value, so the keyword is added for parsing.
         var isValueOfKeyword = sink.Server.IsRelational && text.IndexOf('=') < 0;
-        var parsed = EndpointParser.Parse(isValueOfKeyword ? "Server=" + text : text, sink.Server.Text);
+        var parsed = EndpointParser.Parse(isValueOfKeyword ? "Server=" + text : text, sink.Server.ConnectionStringFormat);
         var namesHost = parsed.Form == AddressForm.Uri || !sink.Server.IsWeb;
         return namesHost && parsed.Endpoints.Count == 1 ? parsed.Endpoints[0] : null;
     }

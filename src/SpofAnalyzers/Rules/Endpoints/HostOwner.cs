@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Rules;
 internal static class HostOwner
 {
     /// <summary>The domains of hosting platforms. Code that names an application on one of them usually belongs to its operator.</summary>
-    private static readonly string[] Platforms =
+    private static readonly string[] HostingPlatformDomains =
     [
         "azurewebsites.net",
         "azurecontainerapps.io",
@@ -28,38 +28,43 @@ internal static class HostOwner
     /// </summary>
     /// <param name="host">A public host name in lowercase.</param>
     /// <param name="context">The compilation and its configuration.</param>
-    public static bool IsShown(string host, FactContext context)
+    public static bool IsOwnHost(string host, FactContext context)
     {
-        var domain = HostClassifier.RegistrableDomain(host);
-        return Array.Exists(Platforms, p => HostClassifier.IsOrEndsWith(host, p))
+        var domain = HostClassifier.GetRegistrableDomain(host);
+        return Array.Exists(HostingPlatformDomains, p => HostClassifier.IsDomainOrSubdomain(host, p))
             || CallSearch
-                .CallsByName("WithOrigins", context, CancellationToken.None)
+                .FindCallsByName("WithOrigins", context, CancellationToken.None)
                 .SelectMany(c => c.Descendants())
-                .Any(o => o.ConstantValue is { HasValue: true, Value: string origin } && IsBelow(origin, domain))
+                .Any(o => o.ConstantValue is { HasValue: true, Value: string origin } && IsOriginInDomain(origin, domain))
             || context.Configuration.HasKey(k =>
                 k.StartsWith("ConnectionStrings:", StringComparison.OrdinalIgnoreCase)
-                && context.Configuration.Lookup(k).Any(v => v.Value.IndexOf("." + domain, StringComparison.OrdinalIgnoreCase) > 0)
+                && context
+                    .Configuration.GetValues(k)
+                    .Any(v => v.Value.IndexOf("." + domain, StringComparison.OrdinalIgnoreCase) > 0)
             )
             || context.Configuration.HasKey(k =>
                 k.IndexOf("Origin", StringComparison.OrdinalIgnoreCase) >= 0
-                && context.Configuration.Lookup(k).Any(v => v.Value.Split(',', ';').Any(origin => IsBelow(origin.Trim(), domain)))
+                && context
+                    .Configuration.GetValues(k)
+                    .Any(v => v.Value.Split(',', ';').Any(origin => IsOriginInDomain(origin.Trim(), domain)))
             );
     }
 
-    private static bool IsBelow(string origin, string domain) =>
-        UriText.Parse(origin) is { Endpoints: [var endpoint] } && HostClassifier.IsOrEndsWith(endpoint.Host, domain);
+    private static bool IsOriginInDomain(string origin, string domain) =>
+        UriEndpointParser.Parse(origin) is { Endpoints: [var endpoint] }
+        && HostClassifier.IsDomainOrSubdomain(endpoint.Host, domain);
 
     /// <summary>
-    /// Returns true if <see cref="IsShown"/> does, or if the settings name at least three hosts in the same domain. That is too weak for a
+    /// Returns true if <see cref="IsOwnHost"/> does, or if the settings name at least three hosts in the same domain. That is too weak for a
     /// warning, but enough not to treat the host as a third party.
     /// </summary>
-    public static bool IsLikely(string host, FactContext context) =>
-        IsShown(host, context)
+    public static bool IsLikelyOwnHost(string host, FactContext context) =>
+        IsOwnHost(host, context)
         || context
-            .Configuration.KeysBelow("")
-            .SelectMany(context.Configuration.Lookup)
-            .SelectMany(v => UriText.Parse(v.Value)?.Endpoints ?? [])
+            .Configuration.GetKeysInSection("")
+            .SelectMany(context.Configuration.GetValues)
+            .SelectMany(v => UriEndpointParser.Parse(v.Value)?.Endpoints ?? [])
             .Select(e => e.Host)
             .Distinct()
-            .Count(h => HostClassifier.IsOrEndsWith(h, HostClassifier.RegistrableDomain(host))) >= 3;
+            .Count(h => HostClassifier.IsDomainOrSubdomain(h, HostClassifier.GetRegistrableDomain(host))) >= 3;
 }

@@ -13,7 +13,7 @@ internal sealed class Spof1001() : FactRule(Rule)
 
     private const string Fix = "Read the address from configuration. You can then change it without a new build.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         Id,
         DiagnosticSeverity.Warning,
         "Remote endpoint is hard-coded",
@@ -24,43 +24,46 @@ internal sealed class Spof1001() : FactRule(Rule)
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 
-    public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
-        facts.Sinks.Select(s => JudgeSink(s, context)).OfType<RuleFinding>();
+    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
+        facts.Sinks.Select(s => AnalyzeSink(s, context)).OfType<RuleFinding>();
 
-    public override IEnumerable<RuleFinding> JudgeOperation(
+    public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is { } sink
-        && JudgeSink(sink, context) is { } finding
+        EndpointSinks.FindSink(operation, context, cancellationToken) is { } sink && AnalyzeSink(sink, context) is { } finding
             ? [finding]
             : [];
 
     /// <summary>Analyzes one sink. Returns null if its address is not constant, not remote or exempt.</summary>
-    private static RuleFinding? JudgeSink(EndpointSink sink, FactContext context)
+    private static RuleFinding? AnalyzeSink(EndpointSink sink, FactContext context)
     {
-        if (HardCodedAddress.EndpointOfSink(sink, context) is not { } endpoint)
+        if (HardCodedAddress.GetConstantEndpoint(sink, context) is not { } endpoint)
         {
             return null;
         }
 
         // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
-        var verdict = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
+        var classification = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
         if (
-            (sink.Server == Server.Tcp && verdict.Class == HostClass.PublicName && !HostOwner.IsShown(endpoint.Host, context))
-            || !IsFixedHost(verdict.Class, sink)
+            (
+                sink.Server == Server.Tcp
+                && classification.Class == HostClass.PublicName
+                && !HostOwner.IsOwnHost(endpoint.Host, context)
+            )
+            || !IsFixedHost(classification.Class, sink)
             || HasAlternatives(sink)
-            || verdict.Category == KnownHosts.Telemetry
-            || KnownHosts.IsIdentifierAuthority(endpoint.Host)
-            || HostSuffixes.Contain(context.Options.AllowedHosts, endpoint.Host)
+            || classification.Category == KnownHosts.TelemetryCategory
+            || KnownHosts.IsIdentifierUriHost(endpoint.Host)
+            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, endpoint.Host)
         )
         {
             return null;
         }
 
         // A constant that reaches several sinks is reported from the first of them.
-        if (!FirstReports.ReportsInCompilation(context).IsFirst(Id, sink.Address.Location, sink.Location))
+        if (!ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location))
         {
             return null;
         }
@@ -68,14 +71,16 @@ internal sealed class Spof1001() : FactRule(Rule)
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add("dependencyKind", sink.Server.Key)
             .Add("host", endpoint.Host)
-            .Add("category", verdict.Category);
+            .Add("category", classification.Category);
         return new RuleFinding(
             Rule,
             Fix,
-            IsThirdParty(verdict.Class, endpoint.Host, sink, context) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
+            IsThirdParty(classification.Class, endpoint.Host, sink, context)
+                ? DiagnosticSeverity.Info
+                : DiagnosticSeverity.Warning,
             sink.Address.Location,
             ImmutableArray.Create(sink.Location),
-            ImmutableArray.Create(sink.Owner, endpoint.Host),
+            ImmutableArray.Create(sink.ContainingTypeName, endpoint.Host),
             properties
         );
     }
@@ -90,7 +95,12 @@ internal sealed class Spof1001() : FactRule(Rule)
             is InitializerExpressionSyntax { Expressions.Count: > 1 }
                 or { Parent: CollectionExpressionSyntax { Elements.Count: > 1 } };
         return !sink.Server.IsWeb
-            && (isListed || EndpointParser.Parse(sink.Address.Text!, sink.Server.Text).Options.Any(SingleHost.SettlesFailover));
+            && (
+                isListed
+                || EndpointParser
+                    .Parse(sink.Address.Text!, sink.Server.ConnectionStringFormat)
+                    .Options.Any(SingleHostChecks.IsFailoverOption)
+            );
     }
 
     /// <summary>
@@ -111,5 +121,5 @@ internal sealed class Spof1001() : FactRule(Rule)
     /// unless there is evidence of ownership. Databases, brokers and mail servers usually belong to the owner.
     /// </summary>
     private static bool IsThirdParty(HostClass kind, string host, EndpointSink sink, FactContext context) =>
-        kind == HostClass.Saas || (kind == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsShown(host, context));
+        kind == HostClass.Saas || (kind == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(host, context));
 }

@@ -10,7 +10,7 @@ internal sealed class Spof1002() : OperationRule(Rule)
 {
     public const string Id = "SPOF1002";
 
-    public static readonly DiagnosticDescriptor Rule = Describe(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         Id,
         DiagnosticSeverity.Warning,
         "Remote endpoint is a fixed IP address",
@@ -26,21 +26,21 @@ internal sealed class Spof1002() : OperationRule(Rule)
 
     public override IEnumerable<string> GetModeledAssignments(LibraryModels models) => models.PropertyNames;
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is not { } sink
-            || HardCodedAddress.EndpointOfSink(sink, context) is not { Host: var host }
-            || FixedAddress.ClassOfFixedAddress(host, context) is null
-            || !FirstReports.ReportsInCompilation(context).IsFirst(Id, sink.Address.Location, sink.Location)
+            EndpointSinks.FindSink(operation, context, cancellationToken) is not { } sink
+            || HardCodedAddress.GetConstantEndpoint(sink, context) is not { Host: var host }
+            || HardCodedIpAddress.ClassifyIpAddress(host, context) is null
+            || !ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location)
         )
         {
             return null;
         }
 
-        return Finding(sink.Address.Location, Fix, sink.Owner, host, " from configuration")
-            .AlsoAt(sink.Location)
-            .With("dependencyKind", sink.Server.Key)
-            .With("host", host);
+        return CreateFinding(sink.Address.Location, Fix, sink.ContainingTypeName, host, " from configuration")
+            .WithAdditionalLocations(sink.Location)
+            .WithProperty("dependencyKind", sink.Server.Key)
+            .WithProperty("host", host);
     }
 }

@@ -10,13 +10,15 @@ internal sealed class Spof1002Settings() : SettingsRule(Spof1002.Rule)
 {
     private const string Fix = "Use a DNS name. You can then switch hosts without reconfiguring the clients.";
 
-    public override IEnumerable<RuleFinding> JudgeSettings(string path, FactContext context)
+    public override IEnumerable<RuleFinding> AnalyzeSettings(string path, FactContext context)
     {
-        foreach (var (key, value, host) in SettingsHosts.Single(path, context))
+        foreach (var (key, value, host) in ConfigurationFileHosts.FindSingleHosts(path, context))
         {
-            if (FixedAddress.ClassOfFixedAddress(host, context) == HostClass.PublicIp)
+            if (HardCodedIpAddress.ClassifyIpAddress(host, context) == HostClass.PublicIp)
             {
-                yield return Finding(value.Location, Fix, "'" + key + "'", host, "").With("host", host).With("configKey", key);
+                yield return CreateFinding(value.Location, Fix, "'" + key + "'", host, "")
+                    .WithProperty("host", host)
+                    .WithProperty("configKey", key);
             }
         }
     }

@@ -12,7 +12,7 @@ internal sealed class Spof1003() : SettingsRule(Rule)
     private const string Fix =
         "Use a name that fails over (a load balancer, a listener or a service name), or list the other machines too.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF1003",
         DiagnosticSeverity.Info,
         "Deployment configuration points to a single machine",
@@ -20,22 +20,27 @@ internal sealed class Spof1003() : SettingsRule(Rule)
         "A machine address in the deployment configuration ties the service to that machine, even if a second one is running."
     );
 
-    public override IEnumerable<RuleFinding> JudgeSettings(string path, FactContext context)
+    public override IEnumerable<RuleFinding> AnalyzeSettings(string path, FactContext context)
     {
-        foreach (var (key, value, host) in SettingsHosts.Single(path, context))
+        foreach (var (key, value, host) in ConfigurationFileHosts.FindSingleHosts(path, context))
         {
             // Reverse proxy destinations and service discovery endpoints are lists, which SPOF1006 and SPOF1005 analyze.
             if (
-                !ProxyClusters.IsDestination(key)
-                && !DiscoveredServices.IsEndpoint(key, context)
+                !ProxyClusters.IsDestinationKey(key)
+                && !ServiceDiscoveryConfiguration.IsEndpointKey(key, context)
                 && (
-                    FixedAddress.ClassOfFixedAddress(host, context) == HostClass.PrivateIp
-                    || (InstanceName.Is(host, context.Options.Hosts) && !HostSuffixes.Contain(context.Options.AllowedHosts, host))
+                    HardCodedIpAddress.ClassifyIpAddress(host, context) == HostClass.PrivateIp
+                    || (
+                        InstanceHostNames.IsInstanceName(host, context.Options.Hosts)
+                        && !HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host)
+                    )
                 )
-                && !Spof2001.Speaks(key, value.Value, context)
+                && !Spof2001.CoversConfigurationValue(key, value.Value, context)
             )
             {
-                yield return Finding(value.Location, Fix, key, host).With("host", host).With("configKey", key);
+                yield return CreateFinding(value.Location, Fix, key, host)
+                    .WithProperty("host", host)
+                    .WithProperty("configKey", key);
             }
         }
     }

@@ -14,7 +14,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
 
     private const string AmazonClientConfig = "Amazon.Runtime.ClientConfig";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         Id,
         DiagnosticSeverity.Info,
         "Cloud region is hard-coded",
@@ -23,7 +23,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
     );
 
     /// <summary>The clients of regional AWS services. Global services (IAM, Route 53, CloudFront) require a fixed region.</summary>
-    private static readonly string[] AmazonClients =
+    private static readonly string[] RegionalAwsClientTypes =
     [
         "AmazonS3Client",
         "AmazonSQSClient",
@@ -76,53 +76,56 @@ internal sealed class Spof1004() : OperationRule(Rule)
     ];
 
     /// <summary>The assemblies of infrastructure-as-code projects, which are expected to name regions.</summary>
-    private static readonly string[] InfrastructureCode = ["Aspire.Hosting", "Amazon.CDK.Lib", "Pulumi", "Constructs"];
+    private static readonly string[] InfrastructureAssemblies = ["Aspire.Hosting", "Amazon.CDK.Lib", "Pulumi", "Constructs"];
 
-    public override IReadOnlyList<string> Assemblies => ["AWSSDK.Core", "Microsoft.Azure.Cosmos.Client"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["AWSSDK.Core", "Microsoft.Azure.Cosmos.Client"];
 
-    public override IReadOnlyList<string> Creations => AmazonClients;
+    public override IReadOnlyList<string> CreatedTypeNames => RegionalAwsClientTypes;
 
-    public override IReadOnlyList<string> Assignments =>
+    public override IReadOnlyList<string> AssignedMemberNames =>
         ["RegionEndpoint", "Region", "AuthenticationRegion", "ApplicationRegion"];
 
-    public override IReadOnlyList<string> Calls => ["WithApplicationRegion"];
+    public override IReadOnlyList<string> CalledMethodNames => ["WithApplicationRegion"];
 
     public override bool AppliesTo(FactContext context) =>
-        base.AppliesTo(context) && !Array.Exists(InfrastructureCode, context.ReferencedAssemblies.Contains);
+        base.AppliesTo(context) && !Array.Exists(InfrastructureAssemblies, context.ReferencedAssemblies.Contains);
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            Region(operation, context) is not var (owner, value)
-            || CloudRegion.Read(value, context, cancellationToken) is not { } region
+            FindRegionSetting(operation, context) is not var (owner, value)
+            || CloudRegion.Resolve(value, context, cancellationToken) is not { } region
             || HardCodedAddress.IsOverridable(region.Location)
-            || DevelopmentOnly.Covers(operation)
-            || !FirstReports.ReportsInCompilation(context).IsFirst(Id, region.Location, operation.Syntax.GetLocation())
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || !ReportedConstants.Get(context).IsFirstUse(Id, region.Location, operation.Syntax.GetLocation())
         )
         {
             return null;
         }
 
-        return Finding(region.Location, Fix, owner, region.Name)
-            .AlsoAt(operation.Syntax.GetLocation())
-            .With("dependencyKind", "cloud");
+        return CreateFinding(region.Location, Fix, owner, region.Name)
+            .WithAdditionalLocations(operation.Syntax.GetLocation())
+            .WithProperty("dependencyKind", "cloud");
     }
 
     /// <summary>Returns the type whose region the operation sets, and the region value. Returns null for other operations.</summary>
-    private static (string Owner, IOperation Value)? Region(IOperation operation, FactContext context)
+    private static (string Owner, IOperation Value)? FindRegionSetting(IOperation operation, FactContext context)
     {
         switch (operation)
         {
             case IObjectCreationOperation creation when creation.Type.IsInNamespace("Amazon"):
                 return
-                    creation.Arguments.FirstOrDefault(a => context.Is(a.Parameter?.Type, "Amazon.RegionEndpoint")) is { } region
+                    creation.Arguments.FirstOrDefault(a => context.IsType(a.Parameter?.Type, "Amazon.RegionEndpoint"))
+                        is { } region
                     ? (creation.Type!.Name, region.Value)
                     : null;
             case IInvocationOperation { TargetMethod.ContainingType: var builder } call
-                when context.Is(builder, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder"):
-                return call.Arguments.Argument("applicationRegion") is { } given ? ("CosmosClient", given) : null;
+                when context.IsType(builder, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder"):
+                return call.Arguments.FindArgument("applicationRegion") is { } applicationRegion
+                    ? ("CosmosClient", applicationRegion)
+                    : null;
             case ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property: var property } target } assignment
-                when IsRegion(property, context):
+                when IsRegionProperty(property, context):
                 // With a custom service URL, as for S3-compatible storage, the region is only used to sign requests.
                 return SetsServiceUrl(target, assignment) ? null : (property.ContainingType.Name, assignment.Value);
             default:
@@ -130,12 +133,12 @@ internal sealed class Spof1004() : OperationRule(Rule)
         }
     }
 
-    private static bool IsRegion(IPropertySymbol property, FactContext context) =>
+    private static bool IsRegionProperty(IPropertySymbol property, FactContext context) =>
         property.Name switch
         {
             "RegionEndpoint" or "AuthenticationRegion" => context.IsOrInherits(property.ContainingType, AmazonClientConfig),
-            "Region" => context.Is(property.ContainingType, "Amazon.Extensions.NETCore.Setup.AWSOptions"),
-            _ => context.Is(property.ContainingType, "Microsoft.Azure.Cosmos.CosmosClientOptions"),
+            "Region" => context.IsType(property.ContainingType, "Amazon.Extensions.NETCore.Setup.AWSOptions"),
+            _ => context.IsType(property.ContainingType, "Microsoft.Azure.Cosmos.CosmosClientOptions"),
         };
 
     private static bool SetsServiceUrl(IPropertyReferenceOperation target, IOperation assignment)
@@ -144,6 +147,6 @@ internal sealed class Spof1004() : OperationRule(Rule)
             ? assignment.Parent?.Parent
             : target.Instance;
         return config is IObjectCreationOperation or ILocalReferenceOperation
-            && ObjectSettings.SettingsOfObject(config)["ServiceURL"] is not null;
+            && ObjectPropertyValues.FromExpression(config)["ServiceURL"] is not null;
     }
 }

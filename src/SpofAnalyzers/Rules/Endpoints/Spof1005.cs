@@ -8,9 +8,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof1005() : OperationRule(Rule)
 {
-    public const string Fix = "List the other cluster members, or use a load-balanced name.";
+    public const string FixText = "List the other cluster members, or use a load-balanced name.";
 
-    public static readonly DiagnosticDescriptor Rule = Describe(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF1005",
         DiagnosticSeverity.Info,
         "Server list contains a single endpoint",
@@ -19,7 +19,7 @@ internal sealed class Spof1005() : OperationRule(Rule)
     );
 
     /// <summary>The properties and constructor parameters that accept a server list, as an array or as a string.</summary>
-    private static readonly (string Type, string Member, ConnectionProvider Provider)[] Apis =
+    private static readonly (string Type, string Member, ConnectionProvider Provider)[] ServerListMembers =
     [
         ("NATS.Client.Core.NatsOpts", "Url", ConnectionProvider.Nats),
         ("NATS.Client.Options", "Url", ConnectionProvider.Nats),
@@ -29,12 +29,12 @@ internal sealed class Spof1005() : OperationRule(Rule)
         ("Akka.Cluster.Hosting.ClusterOptions", "SeedNodes", ConnectionProvider.Unknown),
         ("dotnet_etcd.EtcdClient", "connectionString", ConnectionProvider.Unknown),
         ("org.apache.zookeeper.ZooKeeper", "connectstring", ConnectionProvider.Unknown),
-        (Ldap, "servers", ConnectionProvider.Unknown),
+        (LdapIdentifierTypeName, "servers", ConnectionProvider.Unknown),
     ];
 
-    private const string Ldap = "System.DirectoryServices.Protocols.LdapDirectoryIdentifier";
+    private const string LdapIdentifierTypeName = "System.DirectoryServices.Protocols.LdapDirectoryIdentifier";
 
-    public override IReadOnlyList<string> Assemblies =>
+    public override IReadOnlyList<string> TriggerAssemblies =>
         [
             "NATS.Client.Core",
             "NATS.Client",
@@ -45,19 +45,21 @@ internal sealed class Spof1005() : OperationRule(Rule)
             "System.DirectoryServices.Protocols",
         ];
 
-    public override IReadOnlyList<string> Creations => ["EtcdClient", "ZooKeeper", "LdapDirectoryIdentifier"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["EtcdClient", "ZooKeeper", "LdapDirectoryIdentifier"];
 
-    public override IReadOnlyList<string> Assignments => ["Url", "Servers", "EurekaServerServiceUrls", "SeedNodes"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["Url", "Servers", "EurekaServerServiceUrls", "SeedNodes"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var (type, member, provider) in Apis)
+        foreach (var (type, member, provider) in ServerListMembers)
         {
             var list = operation switch
             {
-                IObjectCreationOperation creation when context.Is(creation.Type, type) => creation.Arguments.Argument(member),
+                IObjectCreationOperation creation when context.IsType(creation.Type, type) => creation.Arguments.FindArgument(
+                    member
+                ),
                 ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property: var property } } assignment
-                    when property.Name == member && context.Is(property.ContainingType, type) => assignment.Value,
+                    when property.Name == member && context.IsType(property.ContainingType, type) => assignment.Value,
                 _ => null,
             };
             if (list is null)
@@ -66,15 +68,15 @@ internal sealed class Spof1005() : OperationRule(Rule)
             }
 
             if (
-                OneOfList.Read(list, provider, context, cancellationToken) is not { } endpoint
-                || (type == Ldap && IsDomain(endpoint.Host))
-                || DevelopmentOnly.Covers(operation)
+                SingleEndpointList.Read(list, provider, context, cancellationToken) is not { } endpoint
+                || (type == LdapIdentifierTypeName && IsDirectoryDomainName(endpoint.Host))
+                || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             )
             {
                 return null;
             }
 
-            return Finding(endpoint, type.Substring(type.LastIndexOf('.') + 1));
+            return CreateSingleEndpointFinding(endpoint, type.Substring(type.LastIndexOf('.') + 1));
         }
 
         return null;
@@ -84,12 +86,13 @@ internal sealed class Spof1005() : OperationRule(Rule)
     /// Returns true if the host looks like a directory domain, such as <c>contoso.com</c> or <c>corp.local</c>. A domain name
     /// resolves to all of its domain controllers.
     /// </summary>
-    internal static bool IsDomain(string host) => host.Count(c => c == '.') == 1 && HostClassifier.ParseAddress(host) is null;
+    internal static bool IsDirectoryDomainName(string host) =>
+        host.Count(c => c == '.') == 1 && HostClassifier.ParseIpAddress(host) is null;
 
-    private RuleFinding Finding(OneOfList one, string owner) =>
-        Finding(one.Value, Fix, owner, one.Host) with
+    private RuleFinding CreateSingleEndpointFinding(SingleEndpointList endpoint, string clientTypeName) =>
+        CreateFinding(endpoint.ValueLocation, FixText, clientTypeName, endpoint.Host) with
         {
-            AdditionalLocations = one.Places,
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("host", one.Host).Add("configKey", one.Key),
+            AdditionalLocations = endpoint.ConfigurationLocations,
+            Properties = ImmutableDictionary<string, string?>.Empty.Add("host", endpoint.Host).Add("configKey", endpoint.Key),
         };
 }

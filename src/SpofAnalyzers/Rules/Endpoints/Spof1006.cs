@@ -9,14 +9,14 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof1006() : OperationRule(Rule)
 {
-    public const string OneDestination = "Add a second destination, or point the destination at a load-balanced name.";
+    public const string SingleDestinationFixText = "Add a second destination, or point the destination at a load-balanced name.";
 
-    public const string NoHealthCheck =
+    public const string MissingHealthCheckFixText =
         "Enable passive health checks ('HealthCheck: { Passive: { Enabled: true } }'), active health checks, or both.";
 
-    public static readonly string[] Library = ["Yarp.ReverseProxy"];
+    public static readonly string[] YarpAssemblyNames = ["Yarp.ReverseProxy"];
 
-    public static readonly DiagnosticDescriptor Rule = Describe(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF1006",
         DiagnosticSeverity.Info,
         "Reverse proxy cluster has one destination or no health checks",
@@ -25,62 +25,65 @@ internal sealed class Spof1006() : OperationRule(Rule)
     );
 
     /// <summary>The names of the APIs that expand one destination into all hosts that its name resolves to.</summary>
-    private static readonly string[] Resolvers =
+    private static readonly string[] DestinationResolverNames =
     [
         "AddServiceDiscoveryDestinationResolver",
         "AddDnsDestinationResolver",
         "IDestinationResolver",
     ];
 
-    public override IReadOnlyList<string> Assemblies => Library;
+    public override IReadOnlyList<string> TriggerAssemblies => YarpAssemblyNames;
 
-    public override IReadOnlyList<string> Creations => ["ClusterConfig"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["ClusterConfig"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is not IObjectCreationOperation creation)
         {
             return null;
         }
 
-        if (!context.Is(creation.Type, "Yarp.ReverseProxy.Configuration.ClusterConfig"))
+        if (!context.IsType(creation.Type, "Yarp.ReverseProxy.Configuration.ClusterConfig"))
         {
             return null;
         }
 
-        var settings = ObjectSettings.SettingsOfObject(creation);
+        var settings = ObjectPropertyValues.FromExpression(creation);
         if (
             settings["Destinations"] is not { } destinations
-            || Hosts(destinations, context, cancellationToken) is not { } hosts
-            || Problem(hosts, settings["HealthCheck"] is not null, context, cancellationToken) is not var (text, fix)
-            || DevelopmentOnly.Covers(operation)
+            || GetDestinationHosts(destinations, context, cancellationToken) is not { } hosts
+            || DescribeClusterProblem(hosts, settings["HealthCheck"] is not null, context, cancellationToken)
+                is not var (text, fix)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
         )
         {
             return null;
         }
 
-        var name = settings["ClusterId"]?.Core().ConstantValue is { HasValue: true, Value: string id } ? id : "(unnamed)";
-        return Finding(creation.Syntax.GetLocation(), fix, name, text);
+        var name = settings["ClusterId"]?.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: string id }
+            ? id
+            : "(unnamed)";
+        return CreateFinding(creation.Syntax.GetLocation(), fix, name, text);
     }
 
     /// <summary>Returns the message and the suggested fix for a cluster that cannot route around a failure.</summary>
     /// <param name="hosts">The hosts of all destinations of the cluster.</param>
-    /// <param name="isChecked">True if the cluster has health checks.</param>
+    /// <param name="hasHealthChecks">True if the cluster has health checks.</param>
     /// <param name="context">The analysis context of the compilation.</param>
     /// <param name="cancellationToken">Cancels the search for destination resolvers.</param>
     /// <returns>Null if the cluster has no problem, or if the platform or a resolver balances the load.</returns>
-    public static (string Text, string Fix)? Problem(
+    public static (string Text, string Fix)? DescribeClusterProblem(
         IReadOnlyList<string> hosts,
-        bool isChecked,
+        bool hasHealthChecks,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
         if (
             hosts.Count == 0
-            || (hosts.Count > 1 && isChecked)
-            || !hosts.All(h => IsMachine(h, context))
-            || Array.Exists(Resolvers, r => NamesInCode.NamesInCompilation(context).Mentions(r, cancellationToken))
+            || (hosts.Count > 1 && hasHealthChecks)
+            || !hosts.All(h => IsSingleMachine(h, context))
+            || Array.Exists(DestinationResolverNames, r => CompilationIdentifiers.Get(context).Contains(r, cancellationToken))
         )
         {
             return null;
@@ -91,13 +94,13 @@ internal sealed class Spof1006() : OperationRule(Rule)
                 "has the single destination '"
                     + hosts[0]
                     + "'. If it fails, all routes to the cluster are down. Add a second destination or use a load-balanced name",
-                OneDestination
+                SingleDestinationFixText
             )
             : (
                 "has "
                     + hosts.Count.ToString(CultureInfo.InvariantCulture)
                     + " destinations and no health checks. A failed destination keeps receiving requests. Enable passive or active health checks",
-                NoHealthCheck
+                MissingHealthCheckFixText
             );
     }
 
@@ -105,13 +108,20 @@ internal sealed class Spof1006() : OperationRule(Rule)
     /// Returns true if the host identifies one machine. The platform load-balances a service name unless the name contains an
     /// instance number.
     /// </summary>
-    private static bool IsMachine(string host, FactContext context) =>
-        OneOfList.IsOneMachine(host, context) || InstanceName.Is(host, context.Options.Hosts);
+    private static bool IsSingleMachine(string host, FactContext context) =>
+        SingleEndpointList.IsSingleMachine(host, context) || InstanceHostNames.IsInstanceName(host, context.Options.Hosts);
 
     /// <summary>Returns the hosts in a dictionary initializer of destinations, or null if any of them is unknown.</summary>
-    private static IReadOnlyList<string>? Hosts(IOperation destinations, FactContext context, CancellationToken cancellationToken)
+    private static IReadOnlyList<string>? GetDestinationHosts(
+        IOperation destinations,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (destinations.Core() is not IObjectCreationOperation { Arguments.Length: 0, Initializer.Initializers: var entries })
+        if (
+            destinations.UnwrapConversionsAndAwaits()
+            is not IObjectCreationOperation { Arguments.Length: 0, Initializer.Initializers: var entries }
+        )
         {
             return null;
         }
@@ -126,8 +136,8 @@ internal sealed class Spof1006() : OperationRule(Rule)
                 _ => null,
             };
             if (
-                destination?.Core() is not IObjectCreationOperation config
-                || ObjectSettings.SettingsOfObject(config)["Address"] is not { } address
+                destination?.UnwrapConversionsAndAwaits() is not IObjectCreationOperation config
+                || ObjectPropertyValues.FromExpression(config)["Address"] is not { } address
                 || ValueFlow.ResolveAddress(address, context, cancellationToken)
                     is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
                 || EndpointParser.Parse(text).Endpoints is not [{ Host: var host }]

@@ -5,27 +5,28 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Reports SPOF1006 for a cluster in a configuration file, at the first destination of the cluster.</summary>
 internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
 {
-    private static readonly string[] Checks = [":HealthCheck:Passive:Enabled", ":HealthCheck:Active:Enabled"];
+    private static readonly string[] HealthCheckKeySuffixes = [":HealthCheck:Passive:Enabled", ":HealthCheck:Active:Enabled"];
 
-    public override IReadOnlyList<string> Assemblies => Spof1006.Library;
+    public override IReadOnlyList<string> TriggerAssemblies => Spof1006.YarpAssemblyNames;
 
-    public override IEnumerable<RuleFinding> JudgeSettings(string path, FactContext context)
+    public override IEnumerable<RuleFinding> AnalyzeSettings(string path, FactContext context)
     {
-        foreach (var cluster in ProxyClusters.ClustersInFile(path, context))
+        foreach (var cluster in ProxyClusters.ReadClusters(path, context))
         {
-            var isChecked = Checks.Any(c =>
-                context.Configuration.Lookup(cluster.Key + c).Any(v => bool.TryParse(v.Value, out var isOn) && isOn)
+            var hasHealthChecks = HealthCheckKeySuffixes.Any(c =>
+                context.Configuration.GetValues(cluster.Key + c).Any(v => bool.TryParse(v.Value, out var isOn) && isOn)
             );
             if (
-                Hosts(cluster, context) is { } hosts
-                && Spof1006.Problem(hosts, isChecked, context, CancellationToken.None) is var (text, fix)
+                GetDestinationHosts(cluster, context) is { } hosts
+                && Spof1006.DescribeClusterProblem(hosts, hasHealthChecks, context, CancellationToken.None) is var (text, fix)
             )
             {
                 var properties = ImmutableDictionary<string, string?>.Empty.Add("host", hosts[0]).Add("configKey", cluster.Key);
-                yield return Finding(cluster.Destinations[0].Location, fix, cluster.Name, text) with
+                yield return CreateFinding(cluster.Destinations[0].Location, fix, cluster.Name, text) with
                 {
                     AdditionalLocations = cluster.Destinations.Skip(1).Select(d => d.Location).ToImmutableArray(),
-                    Properties = fix == Spof1006.NoHealthCheck ? properties.Add("lacksHealthCheck", "true") : properties,
+                    Properties =
+                        fix == Spof1006.MissingHealthCheckFixText ? properties.Add("lacksHealthCheck", "true") : properties,
                 };
             }
         }
@@ -35,14 +36,18 @@ internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
     /// Returns the host of each destination of the cluster, merged across the base and environment-specific files.
     /// </summary>
     /// <returns>Null if a host is unknown, or if other files override every destination that this file defines.</returns>
-    private static IReadOnlyList<string>? Hosts(ProxyCluster cluster, FactContext context)
+    private static IReadOnlyList<string>? GetDestinationHosts(ProxyCluster cluster, FactContext context)
     {
         var hosts = new List<string>();
-        var isOwn = false;
-        foreach (var key in context.Configuration.KeysBelow(cluster.Key + ":Destinations:").Where(ProxyClusters.IsDestination))
+        var hasValueFromThisFile = false;
+        foreach (
+            var key in context
+                .Configuration.GetKeysInSection(cluster.Key + ":Destinations:")
+                .Where(ProxyClusters.IsDestinationKey)
+        )
         {
-            var values = context.Configuration.Lookup(key);
-            isOwn |= values.Any(v => cluster.Destinations.Any(d => d.Location.Equals(v.Location)));
+            var values = context.Configuration.GetValues(key);
+            hasValueFromThisFile |= values.Any(v => cluster.Destinations.Any(d => d.Location.Equals(v.Location)));
             if (values.Count == 0 || EndpointParser.Parse(values[0].Value).Endpoints is not [{ Host: var host }])
             {
                 return null;
@@ -51,6 +56,6 @@ internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
             hosts.Add(host);
         }
 
-        return isOwn ? hosts : null;
+        return hasValueFromThisFile ? hosts : null;
     }
 }

@@ -9,18 +9,22 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof1007() : OperationRule(Rule)
 {
-    private const string Channel = "Grpc.Net.Client.GrpcChannel";
+    private const string GrpcChannelTypeName = "Grpc.Net.Client.GrpcChannel";
 
-    private const string ChannelOptions = "Grpc.Net.Client.GrpcChannelOptions";
+    private const string GrpcChannelOptionsTypeName = "Grpc.Net.Client.GrpcChannelOptions";
 
-    private const string Registrations = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
+    private const string GrpcClientExtensionsTypeName = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
 
-    private const string Fix =
+    private const string FixText =
         "Use a 'dns:///' address with a round-robin 'ServiceConfig' (this requires setting the channel credentials), or use service discovery.";
 
-    private static readonly string[] PlainHandlers = ["System.Net.Http.SocketsHttpHandler", "System.Net.Http.HttpClientHandler"];
+    private static readonly string[] BuiltInHandlerTypeNames =
+    [
+        "System.Net.Http.SocketsHttpHandler",
+        "System.Net.Http.HttpClientHandler",
+    ];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF1007",
         DiagnosticSeverity.Info,
         "gRPC channel has no load balancing or failover",
@@ -28,11 +32,11 @@ internal sealed class Spof1007() : OperationRule(Rule)
         "An http or https address bypasses the gRPC client's resolvers and load balancers, so one HTTP/2 connection carries every call."
     );
 
-    public override IReadOnlyList<string> Assemblies => ["Grpc.Net.Client", "Grpc.Net.ClientFactory"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Grpc.Net.Client", "Grpc.Net.ClientFactory"];
 
-    public override IReadOnlyList<string> Calls => ["ForAddress", "AddGrpcClient"];
+    public override IReadOnlyList<string> CalledMethodNames => ["ForAddress", "AddGrpcClient"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is not IInvocationOperation call)
         {
@@ -40,26 +44,26 @@ internal sealed class Spof1007() : OperationRule(Rule)
         }
 
         var address = FindUnbalancedAddress(call, context, cancellationToken);
-        if (address is null || DevelopmentOnly.Covers(call))
+        if (address is null || DevelopmentOnlyCode.IsDevelopmentOnly(call))
         {
             return null;
         }
 
-        var fact = ValueFlow.ResolveAddress(address, context, cancellationToken);
-        var isDiscovered = DiscoveredServices.IsDefault(context, cancellationToken);
-        foreach (var (text, place) in Texts(fact, context))
+        var resolvedAddress = ValueFlow.ResolveAddress(address, context, cancellationToken);
+        var usesServiceDiscovery = ServiceDiscoveryConfiguration.IsEnabledForAllClients(context, cancellationToken);
+        foreach (var (text, configurationLocation) in GetAddressValues(resolvedAddress, context))
         {
-            if (Host(text, isDiscovered, context) is { } host)
+            if (GetReportableHost(text, usesServiceDiscovery, context) is { } host)
             {
-                return Finding(call.NameLocation(), Fix, host) with
+                return CreateFinding(call.GetNameLocation(), FixText, host) with
                 {
-                    AdditionalLocations = place is null
-                        ? ImmutableArray.Create(fact.Location)
-                        : ImmutableArray.Create(fact.Location, place),
+                    AdditionalLocations = configurationLocation is null
+                        ? ImmutableArray.Create(resolvedAddress.Location)
+                        : ImmutableArray.Create(resolvedAddress.Location, configurationLocation),
                     Properties = ImmutableDictionary<string, string?>
                         .Empty.Add("dependencyKind", "grpc")
                         .Add("host", host)
-                        .Add("configKey", fact.Key),
+                        .Add("configKey", resolvedAddress.Key),
                 };
             }
         }
@@ -73,61 +77,65 @@ internal sealed class Spof1007() : OperationRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        if (context.Is(call.TargetMethod.ContainingType, Channel))
+        if (context.IsType(call.TargetMethod.ContainingType, GrpcChannelTypeName))
         {
-            return OfChannel(call, context);
+            return FindUnbalancedChannelAddress(call, context);
         }
 
-        return context.Is(call.TargetMethod.ContainingType, Registrations)
-            ? OfRegistration(call, context, cancellationToken)
+        return context.IsType(call.TargetMethod.ContainingType, GrpcClientExtensionsTypeName)
+            ? FindUnbalancedRegistrationAddress(call, context, cancellationToken)
             : null;
     }
 
     /// <summary>
     /// Returns the address argument of a channel, or null if its options may set load balancing or a transport.
     /// </summary>
-    private static IOperation? OfChannel(IInvocationOperation call, FactContext context)
+    private static IOperation? FindUnbalancedChannelAddress(IInvocationOperation call, FactContext context)
     {
-        if (call.Arguments.Argument("channelOptions") is { } options)
+        if (call.Arguments.FindArgument("channelOptions") is { } options)
         {
-            var settings = ObjectSettings.SettingsOfObject(options);
+            var settings = ObjectPropertyValues.FromExpression(options);
             if (
                 settings.Origin is not IObjectCreationOperation creation
-                || !context.Is(creation.Type, ChannelOptions)
+                || !context.IsType(creation.Type, GrpcChannelOptionsTypeName)
                 || settings["ServiceConfig"] is not null
                 || settings["HttpClient"] is not null
-                || settings["HttpHandler"] is { } handler && !IsPlain(handler, context)
+                || settings["HttpHandler"] is { } handler && !IsBuiltInHandler(handler, context)
             )
             {
                 return null;
             }
         }
 
-        return call.Arguments.Argument("address");
+        return call.Arguments.FindArgument("address");
     }
 
     /// <summary>
     /// Returns the address of a registered client, or null if its builder chain may set up load balancing, service discovery or
     /// a custom transport.
     /// </summary>
-    private static IOperation? OfRegistration(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static IOperation? FindUnbalancedRegistrationAddress(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (DiscoveredServices.IsDefault(context, cancellationToken))
+        if (ServiceDiscoveryConfiguration.IsEnabledForAllClients(context, cancellationToken))
         {
             return null;
         }
 
-        foreach (var member in BuilderChain.Members(call, context, cancellationToken))
+        foreach (var member in BuilderChain.FindCalls(call, context, cancellationToken))
         {
             var name = member.Call.TargetMethod.Name;
             if (
                 member.IsCutShort
                 || name.IndexOf("Discovery", StringComparison.Ordinal) >= 0
                 || name.IndexOf("Balanc", StringComparison.Ordinal) >= 0
-                || (name is "ConfigureChannel" && Sets(member.Call, context, cancellationToken))
+                || (name is "ConfigureChannel" && MayConfigureBalancingOrTransport(member.Call, context, cancellationToken))
                 || (
                     name is "ConfigurePrimaryHttpMessageHandler"
-                    && !member.Call.Descendants().OfType<IObjectCreationOperation>().Any(c => IsPlain(c, context))
+                    && !member.Call.Descendants().OfType<IObjectCreationOperation>().Any(c => IsBuiltInHandler(c, context))
                 )
             )
             {
@@ -135,7 +143,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
             }
         }
 
-        var addresses = call.AssignmentsTo("Address")
+        var addresses = call.FindPropertyAssignments("Address")
             .Where(a => a.Target is IPropertyReferenceOperation { Property.ContainingType.Name: "GrpcClientFactoryOptions" })
             .ToArray();
         return addresses is [var only] ? only.Value : null;
@@ -144,22 +152,27 @@ internal sealed class Spof1007() : OperationRule(Rule)
     /// <summary>
     /// Returns true if the delegate sets a service config or a custom transport, or if its body is unavailable.
     /// </summary>
-    private static bool Sets(IInvocationOperation configure, FactContext context, CancellationToken cancellationToken) =>
+    private static bool MayConfigureBalancingOrTransport(
+        IInvocationOperation configure,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         configure.Arguments.FirstOrDefault(a => a.Parameter?.Type.TypeKind == TypeKind.Delegate) is not { } argument
-        || SourceBodies.BodiesInCompilation(context).OfDelegate(argument.Value, cancellationToken) is not { } body
-        || body.AssignmentsTo("ServiceConfig").Any()
-        || body.AssignmentsTo("HttpClient").Any()
-        || body.AssignmentsTo("HttpHandler").Any(a => !IsPlain(a.Value, context));
+        || SourceOperations.Get(context).GetDelegateBody(argument.Value, cancellationToken) is not { } body
+        || body.FindPropertyAssignments("ServiceConfig").Any()
+        || body.FindPropertyAssignments("HttpClient").Any()
+        || body.FindPropertyAssignments("HttpHandler").Any(a => !IsBuiltInHandler(a.Value, context));
 
-    private static bool IsPlain(IOperation handler, FactContext context) =>
-        handler.Core() is IObjectCreationOperation creation && Array.Exists(PlainHandlers, h => context.Is(creation.Type, h));
+    private static bool IsBuiltInHandler(IOperation handler, FactContext context) =>
+        handler.UnwrapConversionsAndAwaits() is IObjectCreationOperation creation
+        && Array.Exists(BuiltInHandlerTypeNames, h => context.IsType(creation.Type, h));
 
-    private static IEnumerable<(string Text, Location? Place)> Texts(AddressFact address, FactContext context) =>
+    private static IEnumerable<(string Text, Location? Place)> GetAddressValues(AddressFact address, FactContext context) =>
         address switch
         {
             { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text } => [(text, null)],
             { Source: AddressSource.ConfigurationKey, Key: { } key } => context
-                .Configuration.Lookup(key)
+                .Configuration.GetValues(key)
                 .Select(v => (v.Value, (Location?)v.Location)),
             _ => [],
         };
@@ -167,12 +180,12 @@ internal sealed class Spof1007() : OperationRule(Rule)
     /// <summary>
     /// Returns the host of an <c>http(s)</c> address if it is internal or belongs to no known provider; otherwise, null.
     /// </summary>
-    private static string? Host(string text, bool isDiscovered, FactContext context)
+    private static string? GetReportableHost(string address, bool usesServiceDiscovery, FactContext context)
     {
         if (
-            EndpointParser.Parse(text)
+            EndpointParser.Parse(address)
                 is not { Form: AddressForm.Uri, Endpoints: [{ Scheme: "http" or "https", Host: var host }] }
-            || HostSuffixes.Contain(context.Options.AllowedHosts, host)
+            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host)
         )
         {
             return null;
@@ -180,7 +193,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
 
         return HostClassifier.Classify(host, context.Options.Hosts).Class switch
         {
-            HostClass.SingleLabel => isDiscovered ? null : host,
+            HostClass.SingleLabel => usesServiceDiscovery ? null : host,
             HostClass.KubernetesService
             or HostClass.Consul
             or HostClass.Internal

@@ -10,10 +10,10 @@ internal sealed class Spof1008() : OperationRule(Rule)
 {
     public const string Id = "SPOF1008";
 
-    private const string Fix =
+    private const string FixText =
         "Use a name that fails over (the directory domain, a mail relay or a clustered share), or add a second host.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         Id,
         DiagnosticSeverity.Info,
         "Directory, mail or file server is a single host",
@@ -22,9 +22,9 @@ internal sealed class Spof1008() : OperationRule(Rule)
         isEnabledByDefault: false
     );
 
-    public override IReadOnlyList<string> Calls => ["Connect", "ConnectAsync"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Connect", "ConnectAsync"];
 
-    public override IReadOnlyList<string> Creations =>
+    public override IReadOnlyList<string> CreatedTypeNames =>
         [
             "SmtpClient",
             "LdapConnection",
@@ -37,25 +37,25 @@ internal sealed class Spof1008() : OperationRule(Rule)
             "DirectoryEntry",
         ];
 
-    public override IReadOnlyList<string> Assignments => ["Host"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["Host"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } sink
-            || Kind(sink.Server.Key) is not { } kind
-            || FindSingleHost(sink, context) is not var (host, place)
-            || !FirstReports.ReportsInCompilation(context).IsFirst(Id, sink.Address.Location, sink.Location)
+            EndpointSinks.FindSink(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } sink
+            || DescribeServerKind(sink.Server.Key) is not { } kind
+            || FindSingleHost(sink, context) is not var (host, configurationLocation)
+            || !ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location)
         )
         {
             return null;
         }
 
-        return Finding(sink.Location, Fix, sink.Owner, kind, host) with
+        return CreateFinding(sink.Location, FixText, sink.ContainingTypeName, kind, host) with
         {
-            AdditionalLocations = place is null
+            AdditionalLocations = configurationLocation is null
                 ? ImmutableArray.Create(sink.Address.Location)
-                : ImmutableArray.Create(sink.Address.Location, place),
+                : ImmutableArray.Create(sink.Address.Location, configurationLocation),
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", sink.Server.Key)
                 .Add("host", host)
@@ -63,8 +63,8 @@ internal sealed class Spof1008() : OperationRule(Rule)
         };
     }
 
-    private static string? Kind(string dependency) =>
-        dependency switch
+    private static string? DescribeServerKind(string dependencyKind) =>
+        dependencyKind switch
         {
             "ldap" => "directory server",
             "smtp" => "mail server",
@@ -78,15 +78,15 @@ internal sealed class Spof1008() : OperationRule(Rule)
     /// </summary>
     private static (string Host, Location? Place)? FindSingleHost(EndpointSink sink, FactContext context)
     {
-        if (HardCodedAddress.EndpointOfSink(sink, context) is { } constant)
+        if (HardCodedAddress.GetConstantEndpoint(sink, context) is { } constant)
         {
-            return IsSingle(constant.Host, sink, context) ? (constant.Host, null) : null;
+            return IsReportableSingleHost(constant.Host, sink, context) ? (constant.Host, null) : null;
         }
 
         // A name that looks like a service name is treated as one machine, because no platform load-balances these protocols.
         if (sink.Address is { Source: AddressSource.ServiceDiscovery, Text: { } text })
         {
-            return EndpointParser.Parse(text).Endpoints is [{ Host: var name }] && IsSingle(name, sink, context)
+            return EndpointParser.Parse(text).Endpoints is [{ Host: var name }] && IsReportableSingleHost(name, sink, context)
                 ? (name, null)
                 : null;
         }
@@ -96,9 +96,12 @@ internal sealed class Spof1008() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var value in context.Configuration.Lookup(key))
+        foreach (var value in context.Configuration.GetValues(key))
         {
-            if (EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }] && IsSingle(host, sink, context))
+            if (
+                EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }]
+                && IsReportableSingleHost(host, sink, context)
+            )
             {
                 return (host, value.Location);
             }
@@ -107,7 +110,7 @@ internal sealed class Spof1008() : OperationRule(Rule)
         return null;
     }
 
-    private static bool IsSingle(string host, EndpointSink sink, FactContext context) =>
+    private static bool IsReportableSingleHost(string host, EndpointSink sink, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class
             is HostClass.PrivateIp
                 or HostClass.PublicIp
@@ -116,6 +119,6 @@ internal sealed class Spof1008() : OperationRule(Rule)
                 or HostClass.PrivateName
                 or HostClass.Own
                 or HostClass.PublicName
-        && !(sink.Server.Key == "ldap" && Spof1005.IsDomain(host))
-        && !HostSuffixes.Contain(context.Options.AllowedHosts, host);
+        && !(sink.Server.Key == "ldap" && Spof1005.IsDirectoryDomainName(host))
+        && !HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host);
 }

@@ -5,50 +5,50 @@ internal static class FactOptionsReader
 {
     /// <summary>Merges the analyzer options and the catalogs into the default options.</summary>
     /// <param name="reader">The reader for the analyzer options.</param>
-    /// <param name="catalogues">
+    /// <param name="catalogs">
     /// The company and package catalogs. If a host has several categories, the analyzer option wins, then the first catalog.
     /// </param>
     /// <param name="defaults">The values for keys that are not set. Configured name lists extend the default lists.</param>
-    public static FactOptions Read(OptionReader reader, IReadOnlyCollection<Catalogue> catalogues, FactOptions defaults) =>
+    public static FactOptions Read(OptionReader reader, IReadOnlyCollection<ParsedCatalog> catalogs, FactOptions defaults) =>
         defaults with
         {
-            Hosts = new HostContext(
-                [.. defaults.Hosts.OwnDomains, .. reader.List(OptionKeys.InternalDomains) ?? []],
+            Hosts = new HostClassifierOptions(
+                [.. defaults.Hosts.OwnDomains, .. reader.GetList(OptionKeys.InternalDomains) ?? []],
                 [
                     .. defaults.Hosts.ThirdPartyHosts,
-                    .. reader.Pairs(OptionKeys.ThirdPartyHosts),
-                    .. catalogues.SelectMany(c => c.ThirdPartyHosts),
+                    .. reader.GetHostCategories(OptionKeys.ThirdPartyHosts),
+                    .. catalogs.SelectMany(c => c.ThirdPartyHosts),
                 ],
-                [.. defaults.Hosts.ManagedSuffixes, .. reader.List(OptionKeys.ManagedSuffixes) ?? []]
+                [.. defaults.Hosts.ManagedSuffixes, .. reader.GetList(OptionKeys.ManagedSuffixes) ?? []]
             ),
-            Models = defaults.Models.With(catalogues.SelectMany(c => c.Libraries)),
-            ApplicationKind = reader.Choice<ApplicationKind>(OptionKeys.ApplicationKind) ?? defaults.ApplicationKind,
+            Models = defaults.Models.With(catalogs.SelectMany(c => c.Libraries)),
+            ApplicationKind = reader.GetEnum<ApplicationKind>(OptionKeys.ApplicationKind) ?? defaults.ApplicationKind,
             ResilienceMethods =
             [
                 .. defaults.ResilienceMethods,
-                .. reader.List(OptionKeys.ResilienceMethods) ?? [],
-                .. catalogues.SelectMany(c => c.ResilienceMethods),
+                .. reader.GetList(OptionKeys.ResilienceMethods) ?? [],
+                .. catalogs.SelectMany(c => c.ResilienceMethods),
             ],
-            HealthMethods = [.. defaults.HealthMethods, .. reader.List(OptionKeys.HealthMethods) ?? []],
-            AllowedHosts = [.. defaults.AllowedHosts, .. reader.List(OptionKeys.AllowedHosts) ?? []],
-            ConnectionNamesIgnored =
+            HealthMethods = [.. defaults.HealthMethods, .. reader.GetList(OptionKeys.HealthMethods) ?? []],
+            AllowedHosts = [.. defaults.AllowedHosts, .. reader.GetList(OptionKeys.AllowedHosts) ?? []],
+            IgnoredConnectionNames =
             [
-                .. defaults.ConnectionNamesIgnored,
-                .. reader.List(OptionKeys.ConnectionNamesIgnored) ?? [],
+                .. defaults.IgnoredConnectionNames,
+                .. reader.GetList(OptionKeys.ConnectionNamesIgnored) ?? [],
             ],
-            IgnoredEnvironments = reader.List(OptionKeys.IgnoredEnvironments) ?? defaults.IgnoredEnvironments,
-            StateTypesIgnored =
+            IgnoredEnvironments = reader.GetList(OptionKeys.IgnoredEnvironments) ?? defaults.IgnoredEnvironments,
+            IgnoredStateTypes =
             [
-                .. defaults.StateTypesIgnored,
-                .. reader.List(OptionKeys.StateTypesIgnored) ?? [],
-                .. catalogues.SelectMany(c => c.IgnoredStateTypes),
+                .. defaults.IgnoredStateTypes,
+                .. reader.GetList(OptionKeys.StateTypesIgnored) ?? [],
+                .. catalogs.SelectMany(c => c.IgnoredStateTypes),
             ],
-            StateTypesCritical =
+            CriticalStateTypes =
             [
-                .. defaults.StateTypesCritical,
-                .. reader.List(OptionKeys.StateTypesCritical) ?? [],
-                .. catalogues.SelectMany(c => c.CriticalStateTypes),
+                .. defaults.CriticalStateTypes,
+                .. reader.GetList(OptionKeys.StateTypesCritical) ?? [],
+                .. catalogs.SelectMany(c => c.CriticalStateTypes),
             ],
-            StateMinTier = reader.Choice<StateTier>(OptionKeys.StateMinTier) ?? defaults.StateMinTier,
+            MinReportedStateTier = reader.GetEnum<StateTier>(OptionKeys.StateMinTier) ?? defaults.MinReportedStateTier,
         };
 }

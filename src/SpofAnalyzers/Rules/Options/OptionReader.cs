@@ -5,56 +5,57 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Reads analyzer options and MSBuild properties. An invalid value is treated as not set.</summary>
 internal sealed class OptionReader
 {
-    private const string DefaultCategory = "third party";
+    private const string DefaultHostCategory = "third party";
 
-    private static readonly char[] Separators = [',', ';', '|', '\n'];
+    private static readonly char[] ListSeparators = [',', ';', '|', '\n'];
 
-    private readonly AnalyzerConfigOptions _global;
-    private readonly AnalyzerConfigOptions? _tree;
+    private readonly AnalyzerConfigOptions _globalOptions;
+    private readonly AnalyzerConfigOptions? _firstTreeOptions;
 
     public OptionReader(AnalyzerConfigOptionsProvider provider, SyntaxTree? firstTree)
     {
-        _global = provider.GlobalOptions;
+        _globalOptions = provider.GlobalOptions;
         // The compiler provides .editorconfig options per file, so the first file represents the whole project.
-        _tree = firstTree is null ? null : provider.GetOptions(firstTree);
+        _firstTreeOptions = firstTree is null ? null : provider.GetOptions(firstTree);
     }
 
-    public string? Text(string key) =>
-        (_tree is not null && _tree.TryGetValue(key, out var value)) || _global.TryGetValue(key, out value)
-            ? NullIfBlank(value)
+    public string? GetString(string key) =>
+        (_firstTreeOptions is not null && _firstTreeOptions.TryGetValue(key, out var value))
+        || _globalOptions.TryGetValue(key, out value)
+            ? TrimToNull(value)
             : null;
 
-    public string? BuildProperty(string name) => Text("build_property." + name);
+    public string? GetBuildProperty(string name) => GetString("build_property." + name);
 
-    public bool IsTrue(string buildProperty) =>
-        string.Equals(BuildProperty(buildProperty), "true", StringComparison.OrdinalIgnoreCase);
+    public bool IsBuildPropertyTrue(string buildProperty) =>
+        string.Equals(GetBuildProperty(buildProperty), "true", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns the items of a list option, or null if the key is not set.</summary>
-    public IReadOnlyList<string>? List(string key) =>
-        Text(key)?.Split(Separators).Select(i => i.Trim()).Where(i => i.Length > 0).ToList();
+    public IReadOnlyList<string>? GetList(string key) =>
+        GetString(key)?.Split(ListSeparators).Select(i => i.Trim()).Where(i => i.Length > 0).ToList();
 
     /// <summary>Returns the items of a list of <c>host=category</c> pairs. The default category is "third party".</summary>
-    public IReadOnlyList<KeyValuePair<string, string>> Pairs(string key)
+    public IReadOnlyList<KeyValuePair<string, string>> GetHostCategories(string key)
     {
         var pairs = new List<KeyValuePair<string, string>>();
-        foreach (var item in List(key) ?? [])
+        foreach (var item in GetList(key) ?? [])
         {
-            var equals = item.IndexOf('=');
-            var name = equals < 0 ? item : item.Substring(0, equals).Trim();
-            var value = equals < 0 ? DefaultCategory : item.Substring(equals + 1).Trim();
+            var separatorIndex = item.IndexOf('=');
+            var name = separatorIndex < 0 ? item : item.Substring(0, separatorIndex).Trim();
+            var value = separatorIndex < 0 ? DefaultHostCategory : item.Substring(separatorIndex + 1).Trim();
             if (name.Length > 0)
             {
-                pairs.Add(new KeyValuePair<string, string>(name, value.Length == 0 ? DefaultCategory : value));
+                pairs.Add(new KeyValuePair<string, string>(name, value.Length == 0 ? DefaultHostCategory : value));
             }
         }
 
         return pairs;
     }
 
-    public T? Choice<T>(string key)
+    public T? GetEnum<T>(string key)
         where T : struct, Enum
     {
-        if (Text(key) is not { } text || !Enum.TryParse<T>(text, ignoreCase: true, out var value))
+        if (GetString(key) is not { } text || !Enum.TryParse<T>(text, ignoreCase: true, out var value))
         {
             return null;
         }
@@ -62,5 +63,5 @@ internal sealed class OptionReader
         return Enum.IsDefined(typeof(T), value) && !char.IsDigit(text[0]) ? value : null;
     }
 
-    private static string? NullIfBlank(string? value) => string.IsNullOrWhiteSpace(value) ? null : value!.Trim();
+    private static string? TrimToNull(string? value) => string.IsNullOrWhiteSpace(value) ? null : value!.Trim();
 }

@@ -6,8 +6,8 @@ namespace SpofAnalyzers.Rules;
 internal static class ClientAddresses
 {
     /// <summary>Returns true if the address has a constant host that service discovery does not replace.</summary>
-    public static bool IsOneHost(AddressFact address, FactContext context) =>
-        Host(address) is { } host
+    public static bool IsFixedHost(AddressFact address, FactContext context) =>
+        GetConstantHost(address) is { } host
         && HostClassifier.Classify(host, context.Options.Hosts).Class
             is HostClass.Saas
                 or HostClass.PublicName
@@ -17,17 +17,17 @@ internal static class ClientAddresses
                 or HostClass.Loopback;
 
     /// <summary>Returns true if every known address of the client is an IP address or loopback, so DNS is not used.</summary>
-    public static bool AreWithoutDns(ClientFact client, FactContext context)
+    public static bool UsesOnlyIpOrLoopbackAddresses(ClientFact client, FactContext context)
     {
         var addresses = client.Calls.Select(c => c.Address).OfType<AddressFact>().ToList();
-        if (client.IsAddressed || client.Calls.Any(c => c.Address is null))
+        if (client.HasBaseAddress || client.Calls.Any(c => c.Address is null))
         {
             addresses.Add(client.Address);
         }
 
         return addresses.Count > 0
             && addresses.TrueForAll(a =>
-                Host(a) is { } host
+                GetConstantHost(a) is { } host
                 && HostClassifier.Classify(host, context.Options.Hosts).Class
                     is HostClass.PrivateIp
                         or HostClass.PublicIp
@@ -36,10 +36,10 @@ internal static class ClientAddresses
     }
 
     /// <summary>Returns true if the address is a service name that service discovery or the platform resolves.</summary>
-    public static bool IsLogical(AddressFact address) => address.Source == AddressSource.ServiceDiscovery;
+    public static bool IsLogicalServiceName(AddressFact address) => address.Source == AddressSource.ServiceDiscovery;
 
     /// <summary>Returns the host of a constant URI, or null if the address is not a constant URI.</summary>
-    public static string? Host(AddressFact address) =>
+    public static string? GetConstantHost(AddressFact address) =>
         address is { Source: AddressSource.Literal, Text: { } text }
         && EndpointParser.Parse(text) is { Form: AddressForm.Uri, Endpoints: [var endpoint] }
             ? endpoint.Host

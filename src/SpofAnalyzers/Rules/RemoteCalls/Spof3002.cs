@@ -10,12 +10,12 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3002() : OperationRule(Rule)
 {
-    private const string CatchMore =
+    private const string CatchPollyExceptionsFixText =
         "Also catch Polly's 'ExecutionRejectedException'. It is the base class of the timeout and circuit breaker exceptions.";
-    private const string Fix =
+    private const string AddFallbackFixText =
         "Add a fallback (a second provider behind the same interface, a queue, a cached response or a degraded response).";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3002",
         DiagnosticSeverity.Info,
         "Critical third-party call has no fallback",
@@ -23,16 +23,16 @@ internal sealed class Spof3002() : OperationRule(Rule)
         "Retries cover only short failures. A longer outage of a payment or identity provider requires a fallback."
     );
 
-    public override IReadOnlyList<string> Calls => ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
+    public override IReadOnlyList<string> CalledMethodNames => ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var client in HttpFacts.IntroducedBy(operation, context, cancellationToken))
+        foreach (var client in HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken))
         {
             if (
                 client.IsDevelopmentOnly
-                || client.Use == ClientUse.Nowhere
-                || client.Routes is not null
+                || client.Use == ClientUse.Unused
+                || client.HedgingRoutes is not null
                 || client.Resilience is not { IsPresentOrUnknown: true, HasFallback: false }
             )
             {
@@ -42,33 +42,42 @@ internal sealed class Spof3002() : OperationRule(Rule)
             foreach (var call in client.Calls)
             {
                 if (
-                    call.Fails
-                    && !call.IsPiped
-                    && !call.IsAlternative
-                    && Spof3001Destination.DestinationOfCall(client, call, context)
+                    call.IsFailurePropagated
+                    && !call.IsInResiliencePipeline
+                    && !call.IsFallback
+                    && ThirdPartyDestination.FindForCall(client, call, context)
                         is { Category: "payments" or "identity" } destination
                     && !HasSecondProvider(client, call, context, cancellationToken)
                 )
                 {
                     // A handler of the client is inside the default handlers, so its fallback would hide failures from their
                     // retries.
-                    return About(client, call, destination, client.Location, Fix, "")
-                        .With("canAddFallback", client.Defaults.Resilience.IsPresentOrUnknown ? "false" : "true");
+                    return CreateFallbackFinding(client, call, destination, client.Location, AddFallbackFixText, "")
+                        .WithProperty("canAddFallback", client.Defaults.Resilience.IsPresentOrUnknown ? "false" : "true");
                 }
 
                 if (
-                    call is { Outcome: CallOutcome.Substitutes, IsPiped: false }
-                    && Spof3001Destination.DestinationOfCall(client, call, context) is { } guarded
-                    && Uncaught(client, call, context, cancellationToken) is [var (_, attempt), ..] uncaught
+                    call is { Outcome: CallOutcome.Substitutes, IsInResiliencePipeline: false }
+                    && ThirdPartyDestination.FindForCall(client, call, context) is { } guarded
+                    && FindUncaughtPipelineFailures(client, call, context, cancellationToken) is [var (_, attempt), ..] uncaught
                 )
                 {
-                    var names = MessageText.ListNames(uncaught.Select(u => u.Failure.Name).Distinct());
+                    var names = DiagnosticMessageFormatter.ListNames(
+                        uncaught.Select(u => u.Failure.FirstExceptionName).Distinct()
+                    );
                     var handler = attempt
                         .Tree.GetRoot(cancellationToken)
                         .FindToken(attempt.Start)
                         .Parent!.FirstAncestorOrSelf<TryStatementSyntax>()!
                         .Catches[0];
-                    return About(client, call, guarded, handler.CatchKeyword.GetLocation(), CatchMore, $" for {names}");
+                    return CreateFallbackFinding(
+                        client,
+                        call,
+                        guarded,
+                        handler.CatchKeyword.GetLocation(),
+                        CatchPollyExceptionsFixText,
+                        $" for {names}"
+                    );
                 }
             }
         }
@@ -81,16 +90,16 @@ internal sealed class Spof3002() : OperationRule(Rule)
     /// </summary>
     private static bool HasSecondProvider(
         ClientFact client,
-        CallSite call,
+        ClientCallSite call,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
         HttpFacts
-            .OfCompilation(context, cancellationToken)
+            .GetAllClients(context, cancellationToken)
             .All.Any(other =>
                 !ReferenceEquals(other, client)
                 && (
-                    other.Calls.Any(c => c.AlternativeOf.Contains(call.Location))
+                    other.Calls.Any(c => c.PrimaryCallLocations.Contains(call.Location))
                     || other.TypeNames.Intersect(client.TypeNames).Any()
                 )
             )
@@ -98,56 +107,59 @@ internal sealed class Spof3002() : OperationRule(Rule)
             ServiceRegistrations.FindImplementationNames(name, context, cancellationToken).Except(client.TypeNames).Any()
         );
 
-    private RuleFinding About(
+    private RuleFinding CreateFallbackFinding(
         ClientFact client,
-        CallSite call,
-        Spof3001Destination destination,
-        Location at,
+        ClientCallSite call,
+        ThirdPartyDestination destination,
+        Location location,
         string fix,
-        string uncaught
+        string uncaughtExceptionsText
     ) =>
-        Finding(
-                at,
+        CreateFinding(
+                location,
                 fix,
                 client.Name,
                 destination.Description,
                 call.Method,
-                uncaught,
-                fix == CatchMore
+                uncaughtExceptionsText,
+                fix == CatchPollyExceptionsFixText
                     ? "Also catch ExecutionRejectedException"
                     : "Add a fallback (second provider, queue or cached response)"
             )
-            .AlsoAt(call.Location)
-            .With("dependencyKind", "http")
-            .With("clientName", client.Name)
-            .With("configKey", client.Address.Key)
-            .With("host", destination.Host)
-            .With("category", destination.Category);
+            .WithAdditionalLocations(call.Location)
+            .WithProperty("dependencyKind", "http")
+            .WithProperty("clientName", client.Name)
+            .WithProperty("configKey", client.Address.Key)
+            .WithProperty("host", destination.Host)
+            .WithProperty("category", destination.Category);
 
     /// <summary>
     /// Returns the timeout and circuit breaker failures of the client's pipeline that are not caught, each with the try statement
     /// that misses it.
     /// </summary>
-    private static List<(Failure Failure, TryUse Attempt)> Uncaught(
+    private static List<(CallFailureMode Failure, EnclosingTryStatement Attempt)> FindUncaughtPipelineFailures(
         ClientFact client,
-        CallSite site,
+        ClientCallSite site,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        if (site.Failure != Failure.Usual || CallLimits.At(site, context, cancellationToken) is not { } call)
+        if (
+            site.Failure != CallFailureMode.HttpClientErrors
+            || CallTimeouts.GetInvocation(site, context, cancellationToken) is not { } call
+        )
         {
             return [];
         }
 
-        var surroundings = new CallSurroundings(context, cancellationToken);
-        var timeoutFailure = client.Resilience.HasTimeout == true ? Failure.TimedOut : null;
-        var circuitBreakerFailure = client.Resilience.HasCircuitBreaker == true ? Failure.OpenBreaker : null;
-        Failure?[] thrown = [timeoutFailure, circuitBreakerFailure];
+        var surroundings = new CallFailureAnalysis(context, cancellationToken);
+        var timeoutFailure = client.Resilience.HasTimeout == true ? CallFailureMode.PollyTimeout : null;
+        var circuitBreakerFailure = client.Resilience.HasCircuitBreaker == true ? CallFailureMode.OpenCircuit : null;
+        CallFailureMode?[] thrown = [timeoutFailure, circuitBreakerFailure];
         return
         [
-            .. from failure in thrown.OfType<Failure>()
-            from attempt in surroundings.PassedBy(call, failure)
+            .. from failure in thrown.OfType<CallFailureMode>()
+            from attempt in surroundings.FindBypassedTryStatements(call, failure)
             select (failure, attempt),
         ];
     }

@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3003() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) or the missing strategy. Delete policies that are not used.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3003",
         DiagnosticSeverity.Warning,
         "Resilience configuration has no effect",
@@ -21,17 +21,23 @@ internal sealed class Spof3003() : OperationRule(Rule)
     );
 
     /// <summary>The Polly methods that do not await their delegate and so miss exceptions thrown after its first await.</summary>
-    private static readonly string[] Synchronous = ["Execute", "ExecuteAndCapture"];
+    private static readonly string[] SynchronousExecuteMethodNames = ["Execute", "ExecuteAndCapture"];
 
-    public override IReadOnlyList<string> Assemblies =>
-        [.. ResilienceCalls.Assemblies, "Polly", "Polly.Core", "Polly.Extensions"];
+    public override IReadOnlyList<string> TriggerAssemblies =>
+        [.. ResilienceCalls.AssemblyNames, "Polly", "Polly.Core", "Polly.Extensions"];
 
-    public override IReadOnlyList<string> Calls =>
-        [.. ResilienceCalls.Names, "AddRetry", "AddResiliencePipeline", .. Synchronous, .. Spof3003Unused.Makers];
+    public override IReadOnlyList<string> CalledMethodNames =>
+        [
+            .. ResilienceCalls.MethodNames,
+            "AddRetry",
+            "AddResiliencePipeline",
+            .. SynchronousExecuteMethodNames,
+            .. UnusedPolicyFinder.PolicyFactoryMethodNames,
+        ];
 
-    public override bool AppliesTo(FactContext context) => ResilienceCalls.AppliesTo(context);
+    public override bool AppliesTo(FactContext context) => ResilienceCalls.ShouldAnalyzeProject(context);
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is not IInvocationOperation call)
         {
@@ -40,53 +46,53 @@ internal sealed class Spof3003() : OperationRule(Rule)
 
         var (subject, reason, action) = call.TargetMethod.Name switch
         {
-            ResilienceCalls.Policy when ResilienceCalls.Is(call, context) => (
+            ResilienceCalls.PolicyHandlerMethodName when ResilienceCalls.IsResilienceExtensionCall(call, context) => (
                 "'AddPolicyHandler'",
-                NoPolicy(call, context, cancellationToken),
+                DescribeNoOpPolicy(call, context, cancellationToken),
                 "Use a retry or circuit breaker policy"
             ),
-            ResilienceCalls.OwnHandler when ResilienceCalls.Is(call, context) => (
+            ResilienceCalls.CustomHandlerMethodName when ResilienceCalls.IsResilienceExtensionCall(call, context) => (
                 "'AddResilienceHandler'",
-                NoStrategy(call, context, cancellationToken),
+                DescribeIneffectivePipeline(call, context, cancellationToken),
                 "Add a retry, timeout or circuit breaker strategy"
             ),
             "AddResiliencePipeline" when call.TargetMethod.ContainingType.IsInNamespace("Polly") => (
                 "'AddResiliencePipeline'",
-                NoStrategy(call, context, cancellationToken),
+                DescribeIneffectivePipeline(call, context, cancellationToken),
                 "Add a retry, timeout or circuit breaker strategy"
             ),
-            ResilienceCalls.StandardHandler when ResilienceCalls.Is(call, context) => (
+            ResilienceCalls.StandardHandlerMethodName when ResilienceCalls.IsResilienceExtensionCall(call, context) => (
                 "The retry of 'AddStandardResilienceHandler'",
-                NoRetry(call, context, cancellationToken),
+                DescribeDisabledRetry(call, context, cancellationToken),
                 "Use a value greater than 0"
             ),
             "AddRetry"
                 when call.TargetMethod.ContainingType.IsInNamespace("Polly")
-                    && call.Arguments.Argument("options") is { } options
-                    && RetryBudgets.OfOptions(options) > 0 => (
+                    && call.Arguments.FindArgument("options") is { } options
+                    && RetryBudgets.GetRatioFromOptions(options) > 0 => (
                 "'AddRetry'",
                 "it rejects options with a retry budget, so every call throws",
                 "Use AddRetryWithBudget"
             ),
-            var name when Synchronous.Contains(name) => (
+            var name when SynchronousExecuteMethodNames.Contains(name) => (
                 $"'{name}'",
-                NotAwaited(call),
+                DescribeUnawaitedTask(call),
                 "Use an asynchronous policy with ExecuteAsync"
             ),
-            _ when Spof3003Unused.Holder(call, cancellationToken) is { } holder => (
-                $"'{holder.Name}'",
+            _ when UnusedPolicyFinder.FindUnreadField(call, cancellationToken) is { } unusedField => (
+                $"'{unusedField.Name}'",
                 "it is never executed",
                 "Run the calls through it, or delete it"
             ),
             _ => ("", null, ""),
         };
         var finding = reason is null
-            ? NotAsked(call, context, cancellationToken)
-            : Finding(call.NameLocation(), Fix, subject, reason, action);
-        return finding is null || DevelopmentOnly.Covers(operation) ? null : finding;
+            ? AnalyzeHandlerBypassedByGrpcChannel(call, context, cancellationToken)
+            : CreateFinding(call.GetNameLocation(), FixText, subject, reason, action);
+        return finding is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation) ? null : finding;
     }
 
-    private static string? NotAwaited(IInvocationOperation call) =>
+    private static string? DescribeUnawaitedTask(IInvocationOperation call) =>
         call.TargetMethod.ContainingType.IsInNamespace("Polly")
         && call.TargetMethod.TypeArguments.Concat(call.TargetMethod.ContainingType.TypeArguments).Any(CallProtection.IsTask)
             ? "it does not await the task that its delegate returns"
@@ -96,12 +102,12 @@ internal sealed class Spof3003() : OperationRule(Rule)
     /// Returns the reason text if the policy is a NoOp; otherwise, null. A selector qualifies only if every policy that it
     /// returns is a NoOp, because a NoOp for some requests is intentional.
     /// </summary>
-    private static string? NoPolicy(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static string? DescribeNoOpPolicy(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var policy = call
             .Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0, Name: "policy" or "policySelector" })
             ?.Value;
-        if (policy is null || !IsSettled(policy, context, cancellationToken))
+        if (policy is null || !IsNeverReassigned(policy, context, cancellationToken))
         {
             return null;
         }
@@ -111,11 +117,15 @@ internal sealed class Spof3003() : OperationRule(Rule)
             : null;
     }
 
-    private static string? NoStrategy(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static string? DescribeIneffectivePipeline(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (
-            call.Arguments.Argument("configure") is not { } configure
-            || SourceBodies.BodiesInCompilation(context).OfDelegate(configure, cancellationToken) is not { } body
+            call.Arguments.FindArgument("configure") is not { } configure
+            || SourceOperations.Get(context).GetDelegateBody(configure, cancellationToken) is not { } body
             || PipelineReader.ReadDelegate(configure, context, cancellationToken) is not { IsPresentOrUnknown: false }
         )
         {
@@ -134,20 +144,20 @@ internal sealed class Spof3003() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if none of the variables that contribute to the value can be reassigned.</summary>
-    private static bool IsSettled(IOperation value, FactContext context, CancellationToken cancellationToken)
+    private static bool IsNeverReassigned(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
-        var sources = SourceBodies.BodiesInCompilation(context);
-        var parts = ValueFlow.SearchParts(value, context, cancellationToken);
-        var isSettled = parts
+        var sources = SourceOperations.Get(context);
+        var parts = ValueFlow.SearchSubexpressions(value, context, cancellationToken);
+        var isNeverReassigned = parts
             .GetNodes()
             .All(o =>
                 o switch
                 {
-                    ILocalReferenceOperation local => LocalWrites.Single(local) is not null,
+                    ILocalReferenceOperation local => LocalWrites.GetSingleValue(local) is not null,
                     IFieldReferenceOperation field => field.Field.IsReadOnly
                         && (
-                            sources.Initializer(field.Field, cancellationToken) is null
-                            || !sources.Assignments(field.Field, cancellationToken).Any()
+                            sources.GetInitializer(field.Field, cancellationToken) is null
+                            || !sources.GetAssignedValues(field.Field, cancellationToken).Any()
                         ),
                     IPropertyReferenceOperation { Property: { SetMethod: not null } property } => !property.Type.IsInNamespace(
                         "Polly"
@@ -155,11 +165,15 @@ internal sealed class Spof3003() : OperationRule(Rule)
                     _ => true,
                 }
             );
-        return isSettled && !parts.IsCutShort;
+        return isNeverReassigned && !parts.IsCutShort;
     }
 
-    private static string? NoRetry(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        ChainResilience.Read(call, isReadable: false, context, cancellationToken).Adds switch
+    private static string? DescribeDisabledRetry(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        ChainResilience.Read(call, isReadable: false, context, cancellationToken).AddedResilience switch
         {
             { RetryRatio: 0 } => "'RetryRatio' is 0",
             { Retries: 0 } => "it rejects 'MaxRetryAttempts = 0', so every call throws",
@@ -171,30 +185,34 @@ internal sealed class Spof3003() : OperationRule(Rule)
     /// uses service discovery (verified with Grpc.Net.ClientFactory 2.66 and 2.85). The handler still retries interrupted calls,
     /// so the finding is informational.
     /// </summary>
-    private RuleFinding? NotAsked(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeHandlerBypassedByGrpcChannel(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (
-            !ResilienceCalls.Is(call, context)
+            !ResilienceCalls.IsResilienceExtensionCall(call, context)
             || !context.ReferencedAssemblies.Contains("Grpc.Net.ClientFactory")
-            || DiscoveredServices.IsDefault(context, cancellationToken)
-            || NamesInCode.NamesInCompilation(context).Mentions("ServiceConfig", cancellationToken)
+            || ServiceDiscoveryConfiguration.IsEnabledForAllClients(context, cancellationToken)
+            || CompilationIdentifiers.Get(context).Contains("ServiceConfig", cancellationToken)
             || !HttpFacts
-                .OfCompilation(context, cancellationToken)
-                .HandledBy(call)
+                .GetAllClients(context, cancellationToken)
+                .GetClientsWithHandler(call)
                 .Any(c =>
                     c.IsGrpc
-                    && c.Handlers.FirstOrDefault(h => h.Repeats)?.Call.Syntax == call.Syntax
+                    && c.Handlers.FirstOrDefault(h => h.ResendsRequests)?.Call.Syntax == call.Syntax
                     && !c
                         .Handlers.Concat(c.Defaults.Handlers)
-                        .Any(h => h.IsDiscovery || h.Method == "ConfigurePrimaryHttpMessageHandler")
+                        .Any(h => h.IsServiceDiscovery || h.MethodName == "ConfigurePrimaryHttpMessageHandler")
                 )
         )
         {
             return null;
         }
 
-        var finding = Finding(
-            call.NameLocation(),
+        var finding = CreateFinding(
+            call.GetNameLocation(),
             "Add a 'RetryPolicy' to the channel's 'ServiceConfig'. Retry on 'Unavailable', with an 'InitialBackoff' of at least one second.",
             $"On refused connections, '{call.TargetMethod.Name}'",
             "the gRPC channel connects without it",

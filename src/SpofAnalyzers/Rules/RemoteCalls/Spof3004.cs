@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3004() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Keep only one handler that retries. Remove the inner handler, or call 'RemoveAllResilienceHandlers' first to remove the default.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3004",
         DiagnosticSeverity.Warning,
         "Resilience handlers are stacked",
@@ -20,86 +20,94 @@ internal sealed class Spof3004() : OperationRule(Rule)
         "Resilience handlers from one chain, from separate registrations and from the client defaults are all applied. Their retries multiply the load during an outage."
     );
 
-    public override IReadOnlyList<string> Assemblies => ResilienceCalls.Assemblies;
+    public override IReadOnlyList<string> TriggerAssemblies => ResilienceCalls.AssemblyNames;
 
-    public override IReadOnlyList<string> Calls => ResilienceCalls.Names;
+    public override IReadOnlyList<string> CalledMethodNames => ResilienceCalls.MethodNames;
 
-    public override bool AppliesTo(FactContext context) => ResilienceCalls.AppliesTo(context);
+    public override bool AppliesTo(FactContext context) => ResilienceCalls.ShouldAnalyzeProject(context);
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !ResilienceCalls.Is(call, context))
+        if (operation is not IInvocationOperation call || !ResilienceCalls.IsResilienceExtensionCall(call, context))
         {
             return null;
         }
 
-        var clients = HttpFacts.OfCompilation(context, cancellationToken);
-        foreach (var client in clients.HandledBy(call))
+        var clients = HttpFacts.GetAllClients(context, cancellationToken);
+        foreach (var client in clients.GetClientsWithHandler(call))
         {
             var inner = client.Handlers.First(h => h.Call.Syntax == call.Syntax);
-            if (!RetryLayers.RepeatsFailures(inner, context, cancellationToken))
+            if (!RetryHandlerClassifier.RetriesTransientFailures(inner, context, cancellationToken))
             {
                 continue;
             }
 
-            var before = client
-                .Defaults.Handlers.Where(h => !Branches.IsConditional(h.Entry.Syntax))
-                .Concat(Before(client.Handlers, inner));
-            if (before.LastOrDefault(h => RetryLayers.RepeatsFailures(h, context, cancellationToken)) is { } outer)
+            var outerHandlers = client
+                .Defaults.Handlers.Where(h => !BranchAnalysis.IsConditional(h.SetupCall.Syntax))
+                .Concat(GetOuterHandlers(client.Handlers, inner));
+            if (
+                outerHandlers.LastOrDefault(h =>
+                    RetryHandlerClassifier.RetriesTransientFailures(h, context, cancellationToken)
+                ) is
+                { } outer
+            )
             {
-                return Stacked(client.Name, inner, outer, client.Defaults.Handlers.Contains(outer));
+                return CreateStackedHandlersFinding(client.Name, inner, outer, client.Defaults.Handlers.Contains(outer));
             }
 
-            if (client.Defaults.Foreign is { } foreign && ResilienceNames.IsServiceDefaults(foreign.TargetMethod.Name))
+            if (
+                client.Defaults.ExternalSetupCall is { } externalDefaultsCall
+                && ResilienceNames.IsServiceDefaults(externalDefaultsCall.TargetMethod.Name)
+            )
             {
-                return Finding(
-                    call.NameLocation(),
-                    Fix,
-                    inner.Method,
+                return CreateFinding(
+                    call.GetNameLocation(),
+                    FixText,
+                    inner.MethodName,
                     client.Name,
-                    foreign.TargetMethod.Name,
+                    externalDefaultsCall.TargetMethod.Name,
                     "the handler usually added by ",
                     ""
                 ) with
                 {
                     Severity = DiagnosticSeverity.Info,
-                    AdditionalLocations = ImmutableArray.Create(foreign.NameLocation()),
+                    AdditionalLocations = ImmutableArray.Create(externalDefaultsCall.GetNameLocation()),
                 };
             }
         }
 
-        var defaults = clients.Defaults(cancellationToken).Handlers;
+        var defaults = clients.GetDefaults(cancellationToken).Handlers;
         if (
             defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is not { } innerDefault
-            || !RetryLayers.RepeatsFailures(innerDefault, context, cancellationToken)
+            || !RetryHandlerClassifier.RetriesTransientFailures(innerDefault, context, cancellationToken)
         )
         {
             return null;
         }
 
-        var outerDefault = Before(defaults, innerDefault)
-            .LastOrDefault(h => RetryLayers.RepeatsFailures(h, context, cancellationToken));
-        return outerDefault is null ? null : Stacked("(all)", innerDefault, outerDefault, false);
+        var outerDefault = GetOuterHandlers(defaults, innerDefault)
+            .LastOrDefault(h => RetryHandlerClassifier.RetriesTransientFailures(h, context, cancellationToken));
+        return outerDefault is null ? null : CreateStackedHandlersFinding("(all)", innerDefault, outerDefault, false);
     }
 
-    private RuleFinding Stacked(string client, HandlerStep inner, HandlerStep outer, bool isDefault)
+    private RuleFinding CreateStackedHandlersFinding(string clientName, HandlerStep inner, HandlerStep outer, bool isOuterDefault)
     {
-        var product = inner.Attempts is { } a && outer.Attempts is { } b ? $" (up to {a * b} requests instead of {b})" : "";
-        return Finding(
-                inner.Call.NameLocation(),
-                Fix,
-                inner.Method,
-                client,
-                outer.Method,
-                isDefault ? "the default " : "",
+        var product = inner.MaxAttempts is { } a && outer.MaxAttempts is { } b ? $" (up to {a * b} requests instead of {b})" : "";
+        return CreateFinding(
+                inner.Call.GetNameLocation(),
+                FixText,
+                inner.MethodName,
+                clientName,
+                outer.MethodName,
+                isOuterDefault ? "the default " : "",
                 product
             )
-            .AlsoAt(outer.Call.NameLocation())
-            .With("dependencyKind", "http")
-            .With("clientName", client);
+            .WithAdditionalLocations(outer.Call.GetNameLocation())
+            .WithProperty("dependencyKind", "http")
+            .WithProperty("clientName", clientName);
     }
 
     /// <summary>Returns the handlers that are certain to wrap the specified handler.</summary>
-    public static IEnumerable<HandlerStep> Before(IReadOnlyList<HandlerStep> handlers, HandlerStep inner) =>
-        handlers.TakeWhile(h => h != inner).Where(h => h.IsAround(inner));
+    public static IEnumerable<HandlerStep> GetOuterHandlers(IReadOnlyList<HandlerStep> handlers, HandlerStep inner) =>
+        handlers.TakeWhile(h => h != inner).Where(h => h.AlwaysWraps(inner));
 }

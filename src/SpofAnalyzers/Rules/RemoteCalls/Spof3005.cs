@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3005() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Add the resilience handler before 'AddServiceDiscovery'. Use two statements on the builder, because that order does not compile in one chain.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3005",
         DiagnosticSeverity.Warning,
         "Retries always go to the failed instance",
@@ -20,58 +20,74 @@ internal sealed class Spof3005() : OperationRule(Rule)
         "Only handlers inside the resilience handler run again for each attempt. Add service discovery after it, so that a retry can pick another instance."
     );
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.Extensions.ServiceDiscovery"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.Extensions.ServiceDiscovery"];
 
-    public override IReadOnlyList<string> Calls => ResilienceCalls.Names;
+    public override IReadOnlyList<string> CalledMethodNames => ResilienceCalls.MethodNames;
 
-    public override bool AppliesTo(FactContext context) => ResilienceCalls.AppliesTo(context);
+    public override bool AppliesTo(FactContext context) => ResilienceCalls.ShouldAnalyzeProject(context);
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !ResilienceCalls.Is(call, context))
+        if (operation is not IInvocationOperation call || !ResilienceCalls.IsResilienceExtensionCall(call, context))
         {
             return null;
         }
 
-        var clients = HttpFacts.OfCompilation(context, cancellationToken);
-        foreach (var client in clients.HandledBy(call))
+        var clients = HttpFacts.GetAllClients(context, cancellationToken);
+        foreach (var client in clients.GetClientsWithHandler(call))
         {
             var handler = client.Handlers.First(h => h.Call.Syntax == call.Syntax);
-            if (!handler.Repeats || client.Routes is not null || ClientAddresses.IsOneHost(client.Address, context))
+            if (
+                !handler.ResendsRequests
+                || client.HedgingRoutes is not null
+                || ClientAddresses.IsFixedHost(client.Address, context)
+            )
             {
                 continue;
             }
 
-            if (Spof3004.Before(client.Handlers, handler).LastOrDefault(h => h.IsDiscovery) is { } own)
+            if (
+                Spof3004.GetOuterHandlers(client.Handlers, handler).LastOrDefault(h => h.IsServiceDiscovery) is
+                { } clientDiscovery
+            )
             {
-                return Pinned(handler, own, "", client);
+                return CreateHandlerOrderFinding(handler, clientDiscovery, "", client);
             }
 
             // If the defaults also retry, the defect is stacking (SPOF3004): the outer handler can still select another instance.
             if (
-                client.Defaults.Handlers.FirstOrDefault(h => h.IsDiscovery && !Branches.IsConditional(h.Entry.Syntax))
-                    is { } common
-                && !client.Defaults.Handlers.Any(h => h.Repeats)
+                client.Defaults.Handlers.FirstOrDefault(h =>
+                    h.IsServiceDiscovery && !BranchAnalysis.IsConditional(h.SetupCall.Syntax)
+                )
+                    is { } defaultDiscovery
+                && !client.Defaults.Handlers.Any(h => h.ResendsRequests)
             )
             {
-                return Pinned(handler, common, " in the client defaults", client) with
+                return CreateHandlerOrderFinding(handler, defaultDiscovery, " in the client defaults", client) with
                 {
-                    Severity = ClientAddresses.IsLogical(client.Address) ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+                    Severity = ClientAddresses.IsLogicalServiceName(client.Address)
+                        ? DiagnosticSeverity.Warning
+                        : DiagnosticSeverity.Info,
                 };
             }
         }
 
-        var defaults = clients.Defaults(cancellationToken).Handlers;
+        var defaults = clients.GetDefaults(cancellationToken).Handlers;
         return
-            defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { Repeats: true } shared
-            && Spof3004.Before(defaults, shared).LastOrDefault(h => h.IsDiscovery) is { } first
-            ? Pinned(shared, first, "", null)
+            defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { ResendsRequests: true } defaultHandler
+            && Spof3004.GetOuterHandlers(defaults, defaultHandler).LastOrDefault(h => h.IsServiceDiscovery) is { } outerDiscovery
+            ? CreateHandlerOrderFinding(defaultHandler, outerDiscovery, "", null)
             : null;
     }
 
-    private RuleFinding Pinned(HandlerStep handler, HandlerStep discovery, string where, ClientFact? client) =>
-        Finding(handler.Call.NameLocation(), Fix, handler.Method, where)
-            .AlsoAt(discovery.Call.NameLocation())
-            .With("dependencyKind", "http")
-            .With("clientName", client?.Name);
+    private RuleFinding CreateHandlerOrderFinding(
+        HandlerStep handler,
+        HandlerStep discovery,
+        string discoveryScopeText,
+        ClientFact? client
+    ) =>
+        CreateFinding(handler.Call.GetNameLocation(), FixText, handler.MethodName, discoveryScopeText)
+            .WithAdditionalLocations(discovery.Call.GetNameLocation())
+            .WithProperty("dependencyKind", "http")
+            .WithProperty("clientName", client?.Name);
 }

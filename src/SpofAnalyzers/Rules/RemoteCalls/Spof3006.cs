@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3006() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Set 'PooledConnectionLifetime' on the handler to a few minutes, or create clients with 'IHttpClientFactory'.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3006",
         DiagnosticSeverity.Info,
         "Long-lived HttpClient never re-resolves DNS",
@@ -20,15 +20,15 @@ internal sealed class Spof3006() : OperationRule(Rule)
         "A static or singleton HttpClient without a connection lifetime keeps using the address that it resolved first, which defeats DNS failover."
     );
 
-    public override IReadOnlyList<string> Creations => ["HttpClient"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["HttpClient"];
 
-    public override IReadOnlyList<string> Calls => ["AddSingleton", "TryAddSingleton"];
+    public override IReadOnlyList<string> CalledMethodNames => ["AddSingleton", "TryAddSingleton"];
 
     /// <summary>
     /// Accepts every object creation, but only invocations like <c>AddSingleton&lt;HttpClient&gt;()</c>, for which the container
     /// creates the client.
     /// </summary>
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         node is not InvocationExpressionSyntax call
         || (
             call
@@ -39,10 +39,14 @@ internal sealed class Spof3006() : OperationRule(Rule)
                     },
                     ArgumentList.Arguments.Count: 0
                 }
-            && TreeNames.NameOf(type) == "HttpClient"
+            && SyntaxNameIndex.GetSimpleName(type) == "HttpClient"
         );
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
             IInvocationOperation { TargetMethod.TypeArguments: [var registeredType] } registration => AnalyzeRegistration(
@@ -63,16 +67,16 @@ internal sealed class Spof3006() : OperationRule(Rule)
     )
     {
         if (
-            !MayConcern(registration.Syntax, context, cancellationToken)
+            !MayApplyToNode(registration.Syntax, context, cancellationToken)
             || !IsSingletonRegistration(registration)
-            || !context.Is(registeredType, HttpMethods.HttpClient)
-            || DevelopmentOnly.Covers(registration)
+            || !context.IsType(registeredType, HttpClientMethods.HttpClientTypeName)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(registration)
         )
         {
             return null;
         }
 
-        return Finding(registration.NameLocation(), Fix, "HttpClient");
+        return CreateFinding(registration.GetNameLocation(), FixText, "HttpClient");
     }
 
     private RuleFinding? AnalyzeClientCreation(
@@ -82,38 +86,41 @@ internal sealed class Spof3006() : OperationRule(Rule)
     )
     {
         if (
-            !context.Is(creation.Type, HttpMethods.HttpClient)
-            || !KeepsConnections(creation.Arguments.Argument("handler"), context)
+            !context.IsType(creation.Type, HttpClientMethods.HttpClientTypeName)
+            || !HasUnlimitedConnectionLifetime(creation.Arguments.FindArgument("handler"), context)
         )
         {
             return null;
         }
 
-        var ownerName = Holder(creation, context, cancellationToken) ?? HolderOfResult(creation, context, cancellationToken);
+        var ownerName = FindLongLivedOwnerName(creation, context, cancellationToken)
+            ?? FindLongLivedOwnerNameAtCaller(creation, context, cancellationToken);
         if (
             ownerName is null
-            || DevelopmentOnly.Covers(creation)
-            || HttpFacts.IntroducedBy(creation, context, cancellationToken).Any(c => ClientAddresses.AreWithoutDns(c, context))
+            || DevelopmentOnlyCode.IsDevelopmentOnly(creation)
+            || HttpFacts
+                .GetClientsCreatedBy(creation, context, cancellationToken)
+                .Any(c => ClientAddresses.UsesOnlyIpOrLoopbackAddresses(c, context))
         )
         {
             return null;
         }
 
-        return Finding(creation.Syntax.GetLocation(), Fix, ownerName);
+        return CreateFinding(creation.Syntax.GetLocation(), FixText, ownerName);
     }
 
     /// <summary>
     /// Returns the name of the static or singleton member that stores the client, "HttpClient" if the client is registered as a
     /// singleton, or null if the client is not long-lived.
     /// </summary>
-    private static string? Holder(IOperation creation, FactContext context, CancellationToken cancellationToken)
+    private static string? FindLongLivedOwnerName(IOperation creation, FactContext context, CancellationToken cancellationToken)
     {
-        switch (creation.User())
+        switch (creation.GetParentSkippingConversions())
         {
             case IFieldInitializerOperation { InitializedFields: [var field, ..] }:
-                return LivesLong(field, context, cancellationToken);
+                return GetNameIfLongLived(field, context, cancellationToken);
             case IPropertyInitializerOperation { InitializedProperties: [var property, ..] }:
-                return LivesLong(property, context, cancellationToken);
+                return GetNameIfLongLived(property, context, cancellationToken);
             case ISimpleAssignmentOperation
             {
                 Target: IMemberReferenceOperation
@@ -122,11 +129,13 @@ internal sealed class Spof3006() : OperationRule(Rule)
                     Member: IFieldSymbol or IPropertySymbol
                 } target
             }:
-                return LivesLong(target.Member, context, cancellationToken);
+                return GetNameIfLongLived(target.Member, context, cancellationToken);
             case IArgumentOperation { Parent: IInvocationOperation call }:
                 return IsSingletonRegistration(call) ? "HttpClient" : null;
             case IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation factory } }:
-                return factory.ReceivingCall() is { } registration && IsSingletonRegistration(registration) ? "HttpClient" : null;
+                return factory.GetReceivingCall() is { } registration && IsSingletonRegistration(registration)
+                    ? "HttpClient"
+                    : null;
             default:
                 return null;
         }
@@ -135,33 +144,32 @@ internal sealed class Spof3006() : OperationRule(Rule)
     /// <summary>
     /// Follows a client that a factory method returns to the only caller, and returns the name of its owner there.
     /// </summary>
-    private static string? HolderOfResult(
+    private static string? FindLongLivedOwnerNameAtCaller(
         IObjectCreationOperation creation,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        IsHandedBack(creation) && Callers.Get(context).FindOnlyCaller(creation, cancellationToken) is { } call
-            ? Holder(call, context, cancellationToken)
+        IsReturnedToCaller(creation) && Callers.Get(context).FindOnlyCaller(creation, cancellationToken) is { } call
+            ? FindLongLivedOwnerName(call, context, cancellationToken)
             : null;
 
-    private static bool IsHandedBack(IOperation creation) =>
-        creation.User() switch
+    private static bool IsReturnedToCaller(IOperation creation) =>
+        creation.GetParentSkippingConversions() switch
         {
             IReturnOperation => true,
             IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } } => creation
-                .Root()
+                .GetRootOperation()
                 .Descendants()
                 .Any(o =>
                     o is IReturnOperation { ReturnedValue: { } value }
-                    && value.Core() is ILocalReferenceOperation returned
+                    && value.UnwrapConversionsAndAwaits() is ILocalReferenceOperation returned
                     && SymbolEqualityComparer.Default.Equals(returned.Local, local)
                 ),
             _ => false,
         };
 
-    private static string? LivesLong(ISymbol member, FactContext context, CancellationToken cancellationToken) =>
-        member.IsStatic
-        || StateIndex.StateInCompilation(context).SingletonForms(member.ContainingType, cancellationToken).Count > 0
+    private static string? GetNameIfLongLived(ISymbol member, FactContext context, CancellationToken cancellationToken) =>
+        member.IsStatic || StateIndex.GetOrCreate(context).GetSingletonTypes(member.ContainingType, cancellationToken).Count > 0
             ? member.Name
             : null;
 
@@ -169,13 +177,13 @@ internal sealed class Spof3006() : OperationRule(Rule)
         ServiceRegistrations.IsSingleton(call) && call.TargetMethod.ContainingType.IsInNamespace("Microsoft");
 
     /// <summary>Returns true if the handler has no connection lifetime limit. Returns false for an unknown handler.</summary>
-    private static bool KeepsConnections(IOperation? handler, FactContext context) =>
-        handler?.Core() switch
+    private static bool HasUnlimitedConnectionLifetime(IOperation? handler, FactContext context) =>
+        handler?.UnwrapConversionsAndAwaits() switch
         {
             null => true,
-            IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Http.HttpClientHandler") => true,
-            IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Http.SocketsHttpHandler") =>
-                ObjectSettings.SettingsOfObject(creation)["PooledConnectionLifetime"] is null,
+            IObjectCreationOperation creation when context.IsType(creation.Type, "System.Net.Http.HttpClientHandler") => true,
+            IObjectCreationOperation creation when context.IsType(creation.Type, "System.Net.Http.SocketsHttpHandler") =>
+                ObjectPropertyValues.FromExpression(creation)["PooledConnectionLifetime"] is null,
             _ => false,
         };
 }

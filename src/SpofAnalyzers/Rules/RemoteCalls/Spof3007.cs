@@ -8,12 +8,12 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3007() : OperationRule(Rule)
 {
-    private const string CommandTimeout = "CommandTimeout";
+    private const string CommandTimeoutMemberName = "CommandTimeout";
 
-    private const string Fix =
+    private const string FixText =
         "Set a timeout that suits the caller. Alternatively, keep the infinite timeout and add a resilience handler that has its own timeout.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3007",
         DiagnosticSeverity.Warning,
         "Remote call has no timeout",
@@ -21,18 +21,18 @@ internal sealed class Spof3007() : OperationRule(Rule)
         "Without a timeout, a dependency that hangs also blocks its callers."
     );
 
-    public override IReadOnlyList<string> Assignments => ["Timeout", "MaxTimeout", CommandTimeout];
+    public override IReadOnlyList<string> AssignedMemberNames => ["Timeout", "MaxTimeout", CommandTimeoutMemberName];
 
-    public override IReadOnlyList<string> Calls => [CommandTimeout, "SetCommandTimeout"];
+    public override IReadOnlyList<string> CalledMethodNames => [CommandTimeoutMemberName, "SetCommandTimeout"];
 
-    public override IReadOnlyList<string> Creations => ["TcpClient"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["TcpClient"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (DisablesCommandTimeout(operation, context))
         {
-            return Finding(
-                operation.NameLocation(),
+            return CreateFinding(
+                operation.GetNameLocation(),
                 "Set a command timeout that suits the caller. Zero means no limit.",
                 "This database command",
                 ""
@@ -41,8 +41,8 @@ internal sealed class Spof3007() : OperationRule(Rule)
 
         return operation switch
         {
-            ISimpleAssignmentOperation assignment => OfTimeout(assignment, context, cancellationToken),
-            IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Sockets.TcpClient") =>
+            ISimpleAssignmentOperation assignment => AnalyzeTimeoutAssignment(assignment, context, cancellationToken),
+            IObjectCreationOperation creation when context.IsType(creation.Type, "System.Net.Sockets.TcpClient") =>
                 AnalyzeTcpClientCreation(creation, context, cancellationToken),
             _ => null,
         };
@@ -55,15 +55,15 @@ internal sealed class Spof3007() : OperationRule(Rule)
     )
     {
         if (
-            !TcpReads.WaitForever(creation)
+            !TcpReads.HasReadWithoutTimeout(creation)
             || CodePhase.GetPhase(creation, context, cancellationToken) != UsePhase.Request
-            || DevelopmentOnly.Covers(creation)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(creation)
         )
         {
             return null;
         }
 
-        return Finding(creation.Syntax.GetLocation(), Fix, "Reading from this 'TcpClient'", "");
+        return CreateFinding(creation.Syntax.GetLocation(), FixText, "Reading from this 'TcpClient'", "");
     }
 
     /// <summary>
@@ -76,28 +76,28 @@ internal sealed class Spof3007() : OperationRule(Rule)
         {
             ISimpleAssignmentOperation
             {
-                Target: IPropertyReferenceOperation { Property.Name: CommandTimeout, Instance.Type: var type }
+                Target: IPropertyReferenceOperation { Property.Name: CommandTimeoutMemberName, Instance.Type: var type }
             } assignment
-                when context.IsOrInherits(type, "System.Data.Common.DbCommand") || context.Is(type, "System.Data.IDbCommand") =>
-                assignment.Value,
+                when context.IsOrInherits(type, "System.Data.Common.DbCommand")
+                    || context.IsType(type, "System.Data.IDbCommand") => assignment.Value,
             IInvocationOperation { Arguments: [.., var last] } call
                 when call
                     .TargetMethod.ContainingNamespace.ToDisplayString()
                     .StartsWith("Microsoft.EntityFrameworkCore", StringComparison.Ordinal) => last.Value,
             _ => null,
         };
-        if (seconds?.Core().ConstantNumber() != 0 || DevelopmentOnly.Covers(operation))
+        if (seconds?.UnwrapConversionsAndAwaits().GetConstantInt32() != 0 || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
         {
             return false;
         }
 
         var appliesToAllCommands =
-            operation is IInvocationOperation { TargetMethod.Name: CommandTimeout }
-            && !operation.Ancestors().Any(outer => outer is IConditionalOperation);
-        return appliesToAllCommands || CodePhase.IsServing(operation, context);
+            operation is IInvocationOperation { TargetMethod.Name: CommandTimeoutMemberName }
+            && !operation.GetAncestors().Any(outer => outer is IConditionalOperation);
+        return appliesToAllCommands || CodePhase.RunsWhileServing(operation, context);
     }
 
-    private RuleFinding? OfTimeout(
+    private RuleFinding? AnalyzeTimeoutAssignment(
         ISimpleAssignmentOperation assignment,
         FactContext context,
         CancellationToken cancellationToken
@@ -105,41 +105,44 @@ internal sealed class Spof3007() : OperationRule(Rule)
     {
         if (
             assignment.Target is not IPropertyReferenceOperation { Property: { ContainingType: var type } }
-            || !IsInfinite(assignment.Value)
-            || DevelopmentOnly.Covers(assignment)
+            || !IsEffectivelyInfinite(assignment.Value)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(assignment)
         )
         {
             return null;
         }
 
         if (
-            context.Is(type, "RestSharp.RestClientOptions")
-            || context.Is(type, "RestSharp.RestRequest")
-            || context.Is(type, "System.Net.HttpWebRequest")
-            || context.Is(type, "System.Net.WebRequest")
+            context.IsType(type, "RestSharp.RestClientOptions")
+            || context.IsType(type, "RestSharp.RestRequest")
+            || context.IsType(type, "System.Net.HttpWebRequest")
+            || context.IsType(type, "System.Net.WebRequest")
         )
         {
-            return Finding(assignment.Syntax.GetLocation(), Fix, $"This '{type.Name}'", "");
+            return CreateFinding(assignment.Syntax.GetLocation(), FixText, $"This '{type.Name}'", "");
         }
 
-        if (!context.Is(type, HttpMethods.HttpClient))
+        if (!context.IsType(type, HttpClientMethods.HttpClientTypeName))
         {
             return null;
         }
 
         foreach (
             var client in HttpFacts
-                .OfCompilation(context, cancellationToken)
-                .All.Where(c => c.TimeoutsSet.Contains(assignment.Syntax))
+                .GetAllClients(context, cancellationToken)
+                .All.Where(c => c.TimeoutAssignments.Contains(assignment.Syntax))
         )
         {
-            if (client.Resilience.HasTimeout == false && CallLimits.Unlimited(client, context, cancellationToken) is { } call)
+            if (
+                client.Resilience.HasTimeout == false
+                && CallTimeouts.FindCallWithoutTimeout(client, context, cancellationToken) is { } call
+            )
             {
-                return Finding(assignment.Syntax.GetLocation(), Fix, $"Client '{client.Name}'", $" for '{call.Method}'")
-                    .AlsoAt(call.Location)
-                    .With("dependencyKind", "http")
-                    .With("clientName", client.Name)
-                    .With("configKey", client.Address.Key);
+                return CreateFinding(assignment.Syntax.GetLocation(), FixText, $"Client '{client.Name}'", $" for '{call.Method}'")
+                    .WithAdditionalLocations(call.Location)
+                    .WithProperty("dependencyKind", "http")
+                    .WithProperty("clientName", client.Name)
+                    .WithProperty("configKey", client.Address.Key);
             }
         }
 
@@ -147,9 +150,9 @@ internal sealed class Spof3007() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if the timeout value is infinite or at least 24 hours.</summary>
-    private static bool IsInfinite(IOperation value)
+    private static bool IsEffectivelyInfinite(IOperation value)
     {
-        var core = value.Core();
+        var core = value.UnwrapConversionsAndAwaits();
         return core is IMemberReferenceOperation { Member: { Name: "InfiniteTimeSpan" or "MaxValue" } }
             || core.ConstantValue is { HasValue: true, Value: -1 or int.MaxValue }
             || (
@@ -161,6 +164,6 @@ internal sealed class Spof3007() : OperationRule(Rule)
                     }
                 && argument.Value.ConstantValue is { HasValue: true, Value: -1 or -1L or -1d }
             )
-            || core.Seconds() >= 24 * 3600;
+            || core.GetConstantSeconds() >= 24 * 3600;
     }
 }

@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3008() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Call 'options.Retry.DisableForUnsafeHttpMethods()', or send the same 'Idempotency-Key' header with every attempt.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3008",
         DiagnosticSeverity.Info,
         "Unsafe requests to a payment provider are retried",
@@ -20,24 +20,24 @@ internal sealed class Spof3008() : OperationRule(Rule)
         "The standard resilience handler also retries POST requests, so a payment can be made twice."
     );
 
-    public override IReadOnlyList<string> Assemblies => ResilienceCalls.Assemblies;
+    public override IReadOnlyList<string> TriggerAssemblies => ResilienceCalls.AssemblyNames;
 
-    public override IReadOnlyList<string> Calls =>
-        [.. ResilienceCalls.Names, "AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
+    public override IReadOnlyList<string> CalledMethodNames =>
+        [.. ResilienceCalls.MethodNames, "AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is not IInvocationOperation call)
         {
             return null;
         }
 
-        if (ResilienceCalls.Is(call, context))
+        if (ResilienceCalls.IsResilienceExtensionCall(call, context))
         {
-            foreach (var client in HttpFacts.OfCompilation(context, cancellationToken).HandledBy(call))
+            foreach (var client in HttpFacts.GetAllClients(context, cancellationToken).GetClientsWithHandler(call))
             {
                 var clientHandler = client.Handlers.First(h => h.Call.Syntax == call.Syntax);
-                if (FindingForHandler(client, clientHandler, call.NameLocation(), context, cancellationToken) is { } finding)
+                if (AnalyzeRetryHandler(client, clientHandler, call.GetNameLocation(), context, cancellationToken) is { } finding)
                 {
                     return finding;
                 }
@@ -46,11 +46,13 @@ internal sealed class Spof3008() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var client in HttpFacts.IntroducedBy(operation, context, cancellationToken).Where(c => !c.IsDevelopmentOnly))
+        foreach (
+            var client in HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken).Where(c => !c.IsDevelopmentOnly)
+        )
         {
             foreach (var handler in client.Defaults.Handlers)
             {
-                if (FindingForHandler(client, handler, client.Location, context, cancellationToken) is { } finding)
+                if (AnalyzeRetryHandler(client, handler, client.Location, context, cancellationToken) is { } finding)
                 {
                     return finding;
                 }
@@ -60,19 +62,19 @@ internal sealed class Spof3008() : OperationRule(Rule)
         return null;
     }
 
-    private RuleFinding? FindingForHandler(
+    private RuleFinding? AnalyzeRetryHandler(
         ClientFact client,
         HandlerStep handler,
-        Location at,
+        Location location,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
         if (
-            handler.Adds.HasRetry != true
-            || handler.Adds.Retries == 0
-            || !RetryLayers.RepeatsFailures(handler, context, cancellationToken)
-            || RetryLayers.ChoosesMethods(handler.Call, context, cancellationToken)
+            handler.AddedResilience.HasRetry != true
+            || handler.AddedResilience.Retries == 0
+            || !RetryHandlerClassifier.RetriesTransientFailures(handler, context, cancellationToken)
+            || RetryHandlerClassifier.FiltersByHttpMethod(handler.Call, context, cancellationToken)
         )
         {
             return null;
@@ -82,17 +84,17 @@ internal sealed class Spof3008() : OperationRule(Rule)
         {
             // Send and SendAsync can also send safe requests, so only the methods named after an unsafe HTTP method count.
             if (
-                call is { IsUnsafe: true, Method: not ("SendAsync" or "Send") }
-                && Spof3001Destination.DestinationOfCall(client, call, context) is { Category: "payments" } destination
-                && !SpeaksOfIdempotency(client, handler, cancellationToken)
+                call is { IsUnsafeHttpMethod: true, Method: not ("SendAsync" or "Send") }
+                && ThirdPartyDestination.FindForCall(client, call, context) is { Category: "payments" } destination
+                && !MentionsIdempotency(client, handler, cancellationToken)
             )
             {
-                return Finding(at, Fix, client.Name, call.Method, destination.Description)
-                    .AlsoAt(call.Location, handler.Call.NameLocation())
-                    .With("dependencyKind", "http")
-                    .With("clientName", client.Name)
-                    .With("host", destination.Host)
-                    .With("category", destination.Category);
+                return CreateFinding(location, FixText, client.Name, call.Method, destination.Description)
+                    .WithAdditionalLocations(call.Location, handler.Call.GetNameLocation())
+                    .WithProperty("dependencyKind", "http")
+                    .WithProperty("clientName", client.Name)
+                    .WithProperty("host", destination.Host)
+                    .WithProperty("category", destination.Category);
             }
         }
 
@@ -100,7 +102,7 @@ internal sealed class Spof3008() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if a file that configures, calls or handles the client mentions idempotency.</summary>
-    private static bool SpeaksOfIdempotency(ClientFact client, HandlerStep handler, CancellationToken cancellationToken) =>
+    private static bool MentionsIdempotency(ClientFact client, HandlerStep handler, CancellationToken cancellationToken) =>
         client
             .Calls.Select(c => c.Location.SourceTree)
             .Concat([client.Location.SourceTree, handler.Call.Syntax.SyntaxTree])

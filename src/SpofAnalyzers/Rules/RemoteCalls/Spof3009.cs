@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3009() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Add other hosts with 'ConfigureOrderedGroups', or add service discovery after the hedging handler. With a single host, a retry has the same effect and causes less load.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3009",
         DiagnosticSeverity.Info,
         "Hedging has no alternative endpoint",
@@ -20,57 +20,57 @@ internal sealed class Spof3009() : OperationRule(Rule)
         "Hedging adds redundancy only if the second attempt can go to another endpoint."
     );
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.Extensions.Http.Resilience"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.Extensions.Http.Resilience"];
 
-    public override IReadOnlyList<string> Calls => [ResilienceCalls.HedgingHandler];
+    public override IReadOnlyList<string> CalledMethodNames => [ResilienceCalls.HedgingHandlerMethodName];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation call
-            || !ResilienceCalls.Is(call, context)
-            || MayRoute(call, context, cancellationToken)
+            || !ResilienceCalls.IsResilienceExtensionCall(call, context)
+            || MayConfigureRouting(call, context, cancellationToken)
         )
         {
             return null;
         }
 
-        foreach (var client in HttpFacts.OfCompilation(context, cancellationToken).HandledBy(call))
+        foreach (var client in HttpFacts.GetAllClients(context, cancellationToken).GetClientsWithHandler(call))
         {
-            var hasDiscovery = client.Handlers.Concat(client.Defaults.Handlers).Any(h => h.IsDiscovery);
-            var isOneHost = ClientAddresses.IsOneHost(client.Address, context);
+            var hasDiscovery = client.Handlers.Concat(client.Defaults.Handlers).Any(h => h.IsServiceDiscovery);
+            var isOneHost = ClientAddresses.IsFixedHost(client.Address, context);
             if (
-                client.Routes is not null
+                client.HedgingRoutes is not null
                 || hasDiscovery
-                || (client.Defaults.Foreign is not null && !isOneHost)
-                || IsBalanced(client.Address, context)
-                || MayRedirect(client, cancellationToken, context)
+                || (client.Defaults.ExternalSetupCall is not null && !isOneHost)
+                || MayBeLoadBalanced(client.Address, context)
+                || MayRewriteRequestUri(client, cancellationToken, context)
             )
             {
                 continue;
             }
 
-            var host = ClientAddresses.Host(client.Address);
-            return Finding(call.NameLocation(), Fix, client.Name, host is null ? "" : $" ('{host}')")
-                .With("dependencyKind", "http")
-                .With("clientName", client.Name)
-                .With("host", host)
-                .With("configKey", client.Address.Key);
+            var host = ClientAddresses.GetConstantHost(client.Address);
+            return CreateFinding(call.GetNameLocation(), FixText, client.Name, host is null ? "" : $" ('{host}')")
+                .WithProperty("dependencyKind", "http")
+                .WithProperty("clientName", client.Name)
+                .WithProperty("host", host)
+                .WithProperty("configKey", client.Address.Key);
         }
 
         return null;
     }
 
     /// <summary>Returns true if the hedging builder is used to set routes or actions, or is passed to unknown code.</summary>
-    private static bool MayRoute(IOperation call, FactContext context, CancellationToken cancellationToken)
+    private static bool MayConfigureRouting(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var uses = new FlowSearch<IOperation>([call], use =>
             GetConfiguringCall(use) is { } next ? [next] : ValueFlow.GetDestinations(use, context, cancellationToken) ?? []
         );
-        return uses.Any(use => use.AssignmentsTo("ActionGenerator").Any() || Escapes(use)) != false;
+        return uses.Any(use => use.FindPropertyAssignments("ActionGenerator").Any() || EscapesAnalysis(use)) != false;
 
-        bool Escapes(IOperation use) =>
-            use.User()
+        bool EscapesAnalysis(IOperation use) =>
+            use.GetParentSkippingConversions()
                 is not (
                     IExpressionStatementOperation
                     or IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation } }
@@ -82,7 +82,8 @@ internal sealed class Spof3009() : OperationRule(Rule)
     /// <summary>Returns the call that receives the builder if it only sets options.</summary>
     private static IInvocationOperation? GetConfiguringCall(IOperation builder)
     {
-        var consumer = (builder.User() as IArgumentOperation)?.Parent ?? builder.User();
+        var consumer = (builder.GetParentSkippingConversions() as IArgumentOperation)?.Parent
+            ?? builder.GetParentSkippingConversions();
         if (consumer is not IInvocationOperation { TargetMethod.Name: var name } call)
         {
             return null;
@@ -94,10 +95,10 @@ internal sealed class Spof3009() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if the platform may resolve the address to several instances.</summary>
-    private static bool IsBalanced(AddressFact address, FactContext context) =>
-        ClientAddresses.IsLogical(address)
+    private static bool MayBeLoadBalanced(AddressFact address, FactContext context) =>
+        ClientAddresses.IsLogicalServiceName(address)
         || (
-            ClientAddresses.Host(address) is { } host
+            ClientAddresses.GetConstantHost(address) is { } host
             && HostClassifier.Classify(host, context.Options.Hosts).Class
                 is HostClass.KubernetesService
                     or HostClass.Consul
@@ -106,17 +107,17 @@ internal sealed class Spof3009() : OperationRule(Rule)
         );
 
     /// <summary>Returns true if a handler of the client sets the request URI, or if its source is unavailable.</summary>
-    private static bool MayRedirect(ClientFact client, CancellationToken cancellationToken, FactContext context)
+    private static bool MayRewriteRequestUri(ClientFact client, CancellationToken cancellationToken, FactContext context)
     {
         return client
-            .Handlers.Where(h => h.Method is "AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler")
+            .Handlers.Where(h => h.MethodName is "AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler")
             .Any(MaySetRequestUri);
 
         bool MaySetRequestUri(HandlerStep handler)
         {
             if (handler.Call.TargetMethod.TypeArguments.FirstOrDefault() is not { } handlerType)
             {
-                return handler.Adds.IsPresentOrUnknown;
+                return handler.AddedResilience.IsPresentOrUnknown;
             }
 
             return handlerType.DeclaringSyntaxReferences.IsEmpty
@@ -124,7 +125,7 @@ internal sealed class Spof3009() : OperationRule(Rule)
         }
 
         bool AssignsRequestUri(IMethodSymbol method) =>
-            SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken)?.AssignmentsTo("RequestUri").Any()
+            SourceOperations.Get(context).GetMethodBody(method, cancellationToken)?.FindPropertyAssignments("RequestUri").Any()
             == true;
     }
 }

@@ -6,11 +6,11 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3010() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Limit the number of retries. Use exponential backoff with jitter, then fail or use a fallback. Alternatively, add a circuit breaker.";
 
     /// <summary>The words that identify a result predicate as one that matches server errors.</summary>
-    private static readonly string[] Broken =
+    private static readonly string[] ServerErrorWords =
     [
         "IsSuccessStatusCode",
         "500",
@@ -20,7 +20,7 @@ internal sealed class Spof3010() : OperationRule(Rule)
         "GatewayTimeout",
     ];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3010",
         DiagnosticSeverity.Warning,
         "Retries are unlimited",
@@ -28,20 +28,41 @@ internal sealed class Spof3010() : OperationRule(Rule)
         "With unlimited retries, requests pile up while a dependency is unavailable, until the service itself is down."
     );
 
-    public override IReadOnlyList<string> Calls =>
-        ["RetryForever", "RetryForeverAsync", "WaitAndRetryForever", "WaitAndRetryForeverAsync", .. HttpMethods.Names];
+    public override IReadOnlyList<string> CalledMethodNames =>
+        [
+            "RetryForever",
+            "RetryForeverAsync",
+            "WaitAndRetryForever",
+            "WaitAndRetryForeverAsync",
+            .. HttpClientMethods.RequestMethodNames,
+        ];
 
-    public override IReadOnlyList<string> Assignments => ["MaxRetryAttempts"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["MaxRetryAttempts"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
-            IInvocationOperation call when HttpMethods.IsCall(call, context) => OfLoop(call, context, cancellationToken),
+            IInvocationOperation call when HttpClientMethods.IsRequestCall(call, context) => AnalyzeRetryLoop(
+                call,
+                context,
+                cancellationToken
+            ),
             IInvocationOperation { TargetMethod: { ContainingType: var type, Name: var name } } call
-                when type.IsInNamespace("Polly") => IsPoll(call)
+                when type.IsInNamespace("Polly") => IsPollingPolicy(call)
                 ? null
-                : OfUse(call, call, $"'{name}'", name.StartsWith("Wait", StringComparison.Ordinal), context, cancellationToken),
-            ISimpleAssignmentOperation assignment => OfOptions(assignment, context, cancellationToken),
+                : AnalyzeUnlimitedPolicy(
+                    call,
+                    call,
+                    $"'{name}'",
+                    name.StartsWith("Wait", StringComparison.Ordinal),
+                    context,
+                    cancellationToken
+                ),
+            ISimpleAssignmentOperation assignment => AnalyzeMaxRetryAttempts(assignment, context, cancellationToken),
             _ => null,
         };
 
@@ -49,36 +70,40 @@ internal sealed class Spof3010() : OperationRule(Rule)
     /// Returns true if the policy retries only on results other than server errors, for example until a job completes or while
     /// a rate limit applies. Such a policy fails immediately when the server is unavailable.
     /// </summary>
-    private static bool IsPoll(IInvocationOperation retry)
+    private static bool IsPollingPolicy(IInvocationOperation retry)
     {
-        var link = retry.Receiver()?.Core() as IInvocationOperation;
-        var isPoll = link is not null;
-        for (; link is not null && isPoll; link = link.Receiver()?.Core() as IInvocationOperation)
+        var builderCall = retry.GetReceiver()?.UnwrapConversionsAndAwaits() as IInvocationOperation;
+        var isPolling = builderCall is not null;
+        for (
+            ;
+            builderCall is not null && isPolling;
+            builderCall = builderCall.GetReceiver()?.UnwrapConversionsAndAwaits() as IInvocationOperation
+        )
         {
-            var arguments = (link.Syntax as InvocationExpressionSyntax)?.ArgumentList.ToString() ?? "";
-            isPoll =
-                link.TargetMethod.Name is "HandleResult" or "OrResult"
-                && !Array.Exists(Broken, w => arguments.IndexOf(w, StringComparison.Ordinal) >= 0);
+            var arguments = (builderCall.Syntax as InvocationExpressionSyntax)?.ArgumentList.ToString() ?? "";
+            isPolling =
+                builderCall.TargetMethod.Name is "HandleResult" or "OrResult"
+                && !Array.Exists(ServerErrorWords, w => arguments.IndexOf(w, StringComparison.Ordinal) >= 0);
         }
 
-        return isPoll;
+        return isPolling;
     }
 
-    private RuleFinding? OfLoop(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeRetryLoop(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            Spof3010Loop.Around(call, context, cancellationToken) is not { } loop
-            || DevelopmentOnly.Covers(call)
-            || (loop.Waits && RetryUse.IsInBackground(call, context, cancellationToken))
+            UnlimitedRetryLoop.FindEnclosingLoop(call, context, cancellationToken) is not { } loop
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
+            || (loop.HasDelay && RetryPolicyUsage.IsInBackground(call, context, cancellationToken))
         )
         {
             return null;
         }
 
-        return Finding(call.NameLocation(), Fix, $"The loop around '{call.TargetMethod.Name}'");
+        return CreateFinding(call.GetNameLocation(), FixText, $"The loop around '{call.TargetMethod.Name}'");
     }
 
-    private RuleFinding? OfOptions(
+    private RuleFinding? AnalyzeMaxRetryAttempts(
         ISimpleAssignmentOperation assignment,
         FactContext context,
         CancellationToken cancellationToken
@@ -86,29 +111,42 @@ internal sealed class Spof3010() : OperationRule(Rule)
     {
         // The standard handlers are not checked, because their total timeout ends the retries regardless of the count.
         if (
-            assignment.Value.ConstantNumber() != int.MaxValue
+            assignment.Value.GetConstantInt32() != int.MaxValue
             || assignment.Target
                 is not IPropertyReferenceOperation { Instance: IInstanceReferenceOperation, Property.ContainingType: var type }
             || !type.IsInNamespace("Polly")
             || assignment.Parent?.Parent is not IObjectCreationOperation options
-            || options.User() is not IArgumentOperation { Parent: IInvocationOperation { TargetMethod.Name: "AddRetry" } retry }
-            || IsBounded(retry)
+            || options.GetParentSkippingConversions()
+                is not IArgumentOperation { Parent: IInvocationOperation { TargetMethod.Name: "AddRetry" } retry }
+            || HasCircuitBreakerOrOuterTimeout(retry)
         )
         {
             return null;
         }
 
         IOperation pipeline = retry;
-        while (pipeline.User() is IInvocationOperation || pipeline.User() is IArgumentOperation { Parent: IInvocationOperation })
+        while (
+            pipeline.GetParentSkippingConversions() is IInvocationOperation
+            || pipeline.GetParentSkippingConversions() is IArgumentOperation { Parent: IInvocationOperation }
+        )
         {
-            pipeline = pipeline.User() is IArgumentOperation { Parent: { } parent } ? parent : pipeline.User()!;
+            pipeline = pipeline.GetParentSkippingConversions() is IArgumentOperation { Parent: { } parent }
+                ? parent
+                : pipeline.GetParentSkippingConversions()!;
         }
 
-        return OfUse(pipeline, assignment, "'MaxRetryAttempts = int.MaxValue'", true, context, cancellationToken);
+        return AnalyzeUnlimitedPolicy(
+            pipeline,
+            assignment,
+            "'MaxRetryAttempts = int.MaxValue'",
+            true,
+            context,
+            cancellationToken
+        );
     }
 
     /// <summary>Returns true if the pipeline has a circuit breaker, or a timeout that wraps the retry.</summary>
-    private static bool IsBounded(IInvocationOperation retry)
+    private static bool HasCircuitBreakerOrOuterTimeout(IInvocationOperation retry)
     {
         IOperation scope = retry;
         while (scope.Parent is { } parent and not IAnonymousFunctionOperation)
@@ -117,37 +155,40 @@ internal sealed class Spof3010() : OperationRule(Rule)
         }
 
         return scope
-            .InThisFunction()
+            .GetOperationsInSameFunction()
             .OfType<IInvocationOperation>()
             .Any(i =>
                 i.TargetMethod.Name == "AddCircuitBreaker"
                 || (
                     i.TargetMethod.Name == "AddTimeout"
-                    && i.NameLocation().SourceSpan.Start < retry.NameLocation().SourceSpan.Start
+                    && i.GetNameLocation().SourceSpan.Start < retry.GetNameLocation().SourceSpan.Start
                 )
             );
     }
 
-    private RuleFinding? OfUse(
+    private RuleFinding? AnalyzeUnlimitedPolicy(
         IOperation policy,
-        IOperation at,
+        IOperation reportedOperation,
         string subject,
-        bool waits,
+        bool hasDelay,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var use = RetryUse.RetriesOfPolicy(policy, context, cancellationToken);
-        if (use.IsBounded || DevelopmentOnly.Covers(at) || (use.IsBackground && waits))
+        var usage = RetryPolicyUsage.AnalyzePolicy(policy, context, cancellationToken);
+        if (usage.IsBounded || DevelopmentOnlyCode.IsDevelopmentOnly(reportedOperation) || (usage.IsBackground && hasDelay))
         {
             return null;
         }
 
-        var location = at is IInvocationOperation ? at.NameLocation() : at.Syntax.GetLocation();
-        return Finding(location, Fix, subject) with
+        var location =
+            reportedOperation is IInvocationOperation
+                ? reportedOperation.GetNameLocation()
+                : reportedOperation.Syntax.GetLocation();
+        return CreateFinding(location, FixText, subject) with
         {
-            Severity = use.IsKnown ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("clientName", use.Client),
+            Severity = usage.IsKnown ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Properties = ImmutableDictionary<string, string?>.Empty.Add("clientName", usage.ClientName),
         };
     }
 }

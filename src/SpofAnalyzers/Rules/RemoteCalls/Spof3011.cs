@@ -6,9 +6,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3011() : OperationRule(Rule)
 {
-    private const string Fix = "Keep the client's default retries, or wrap its calls in a resilience pipeline.";
+    private const string FixText = "Keep the client's default retries, or wrap its calls in a resilience pipeline.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3011",
         DiagnosticSeverity.Info,
         "SDK retries are disabled",
@@ -16,35 +16,35 @@ internal sealed class Spof3011() : OperationRule(Rule)
         "Vendor SDKs include retries that suit their service. Without them or a resilience pipeline, every transient fault reaches the caller."
     );
 
-    public override IReadOnlyList<string> Assignments => ["MaxRetries", "MaxErrorRetry", "MaxNetworkRetries"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["MaxRetries", "MaxErrorRetry", "MaxNetworkRetries"];
 
-    public override IReadOnlyList<string> Creations => ["ClientRetryPolicy", "SendGridClient", "SystemNetHttpClient"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["ClientRetryPolicy", "SendGridClient", "SystemNetHttpClient"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         var found = operation switch
         {
-            ISimpleAssignmentOperation assignment => OfSetting(assignment, context),
-            IObjectCreationOperation creation => OfCreation(creation, context),
+            ISimpleAssignmentOperation assignment => DescribeRetriesDisabledByAssignment(assignment, context),
+            IObjectCreationOperation creation => DescribeRetriesDisabledByConstructor(creation, context),
             _ => null,
         };
         return
             found is not { } sdk
-            || DevelopmentOnly.Covers(operation)
-            || SdkPipelines.PipelinesInCompilation(context, cancellationToken).MayContain(sdk.Root)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || PollyWrappedSdkIndex.GetOrCreate(context, cancellationToken).MayContain(sdk.Root)
             ? null
-            : Finding(operation.Syntax.GetLocation(), Fix, sdk.Subject, sdk.Client)
-                .With("dependencyKind", "sdk")
-                .With("clientName", sdk.Client);
+            : CreateFinding(operation.Syntax.GetLocation(), FixText, sdk.Subject, sdk.Client)
+                .WithProperty("dependencyKind", "sdk")
+                .WithProperty("clientName", sdk.Client);
     }
 
-    private static (string Subject, string Client, string Root)? OfSetting(
+    private static (string Subject, string Client, string Root)? DescribeRetriesDisabledByAssignment(
         ISimpleAssignmentOperation assignment,
         FactContext context
     )
     {
         if (
-            assignment.Value.ConstantNumber() != 0
+            assignment.Value.GetConstantInt32() != 0
             || assignment.Target is not IPropertyReferenceOperation { Property: { ContainingType: var type, Name: var name } }
         )
         {
@@ -53,13 +53,17 @@ internal sealed class Spof3011() : OperationRule(Rule)
 
         return name switch
         {
-            "MaxRetries" when context.Is(type, "Azure.Core.RetryOptions") => ("'MaxRetries = 0'", "the Azure client", "Azure"),
-            "MaxErrorRetry" when context.Is(type, "Amazon.Runtime.ClientConfig") => (
+            "MaxRetries" when context.IsType(type, "Azure.Core.RetryOptions") => (
+                "'MaxRetries = 0'",
+                "the Azure client",
+                "Azure"
+            ),
+            "MaxErrorRetry" when context.IsType(type, "Amazon.Runtime.ClientConfig") => (
                 "'MaxErrorRetry = 0'",
                 "the AWS client",
                 "Amazon"
             ),
-            "MaxNetworkRetries" when context.Is(type, "Stripe.StripeConfiguration") => (
+            "MaxNetworkRetries" when context.IsType(type, "Stripe.StripeConfiguration") => (
                 "'MaxNetworkRetries = 0'",
                 "the Stripe client",
                 "Stripe"
@@ -69,28 +73,28 @@ internal sealed class Spof3011() : OperationRule(Rule)
         };
     }
 
-    private static (string Subject, string Client, string Root)? OfCreation(
+    private static (string Subject, string Client, string Root)? DescribeRetriesDisabledByConstructor(
         IObjectCreationOperation creation,
         FactContext context
     )
     {
-        if (context.Is(creation.Type, "System.ClientModel.Primitives.ClientRetryPolicy"))
+        if (context.IsType(creation.Type, "System.ClientModel.Primitives.ClientRetryPolicy"))
         {
-            return creation.Arguments.Argument("maxRetries").ConstantNumber() == 0
+            return creation.Arguments.FindArgument("maxRetries").GetConstantInt32() == 0
                 ? ("'ClientRetryPolicy(0)'", "the client", "OpenAI")
                 : null;
         }
 
-        if (context.Is(creation.Type, "Stripe.SystemNetHttpClient"))
+        if (context.IsType(creation.Type, "Stripe.SystemNetHttpClient"))
         {
             return
-                creation.Arguments.Argument("maxNetworkRetries").ConstantNumber() == 0
-                && creation.Arguments.Argument("httpClient") is null
+                creation.Arguments.FindArgument("maxNetworkRetries").GetConstantInt32() == 0
+                && creation.Arguments.FindArgument("httpClient") is null
                 ? ("'maxNetworkRetries: 0'", "the Stripe client", "Stripe")
                 : null;
         }
 
-        return context.Is(creation.Type, "SendGrid.SendGridClient") && HasNoReliability(creation)
+        return context.IsType(creation.Type, "SendGrid.SendGridClient") && LacksReliabilitySettings(creation)
             ? ("'SendGridClient' without 'ReliabilitySettings'", "SendGrid", "SendGrid")
             : null;
     }
@@ -99,19 +103,21 @@ internal sealed class Spof3011() : OperationRule(Rule)
     /// Returns true if a SendGrid client is certain to have no <c>ReliabilitySettings</c>. Returns false for a custom HTTP client
     /// or proxy, and for options that are created elsewhere, because they may add retries.
     /// </summary>
-    private static bool HasNoReliability(IObjectCreationOperation creation)
+    private static bool LacksReliabilitySettings(IObjectCreationOperation creation)
     {
         if (
-            creation.Arguments.Argument("httpClient")?.Core() is { ConstantValue: not { HasValue: true, Value: null } }
-            || creation.Arguments.Argument("webProxy")?.Core() is { ConstantValue: not { HasValue: true, Value: null } }
+            creation.Arguments.FindArgument("httpClient")?.UnwrapConversionsAndAwaits()
+                is { ConstantValue: not { HasValue: true, Value: null } }
+            || creation.Arguments.FindArgument("webProxy")?.UnwrapConversionsAndAwaits()
+                is { ConstantValue: not { HasValue: true, Value: null } }
         )
         {
             return false;
         }
 
-        return creation.Arguments.Argument("options") is not { } options
-            ? creation.Arguments.Argument("apiKey") is not null
-            : ObjectSettings.SettingsOfObject(options) is { Origin: IObjectCreationOperation } settings
+        return creation.Arguments.FindArgument("options") is not { } options
+            ? creation.Arguments.FindArgument("apiKey") is not null
+            : ObjectPropertyValues.FromExpression(options) is { Origin: IObjectCreationOperation } settings
                 && settings["ReliabilitySettings"] is null;
     }
 }

@@ -8,10 +8,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3013() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Move the call to a background service that retries. Report the service as not ready until the call succeeds. Alternatively, catch the exception and start without the result.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3013",
         DiagnosticSeverity.Info,
         "Startup fails when a remote dependency is down",
@@ -20,39 +20,39 @@ internal sealed class Spof3013() : OperationRule(Rule)
         isEnabledByDefault: false
     );
 
-    public override IReadOnlyList<string> Calls => [.. HttpMethods.Names];
+    public override IReadOnlyList<string> CalledMethodNames => [.. HttpClientMethods.RequestMethodNames];
 
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) => models.ConnectCalls.Select(calls => calls.Key);
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation call
-            || RemoteWork.Needed(call, context) is not { } dependency
+            || UnhandledRemoteCallFinder.DescribeRemoteDependency(call, context) is not { } dependency
             || CodePhase.GetPhase(call, context, cancellationToken) != UsePhase.Startup
-            || !IsFatal(call, context, cancellationToken)
-            || DevelopmentOnly.Covers(call)
+            || !IsFailureUnhandledByCallers(call, context, cancellationToken)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
         )
         {
             return null;
         }
 
-        return Finding(call.NameLocation(), Fix, call.TargetMethod.Name, dependency)
-            .With("dependencyKind", dependency == "the remote service" ? "http" : "connection");
+        return CreateFinding(call.GetNameLocation(), FixText, call.TargetMethod.Name, dependency)
+            .WithProperty("dependencyKind", dependency == "the remote service" ? "http" : "connection");
     }
 
     /// <summary>
     /// Returns true if a failure of the call is neither caught nor retried along at least one chain of callers.
     /// </summary>
-    private static bool IsFatal(IOperation call, FactContext context, CancellationToken cancellationToken)
+    private static bool IsFailureUnhandledByCallers(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var callers = new FlowSearch<IOperation>([call], site =>
             IsUnhandled(site) ? Callers.Get(context).FindAllCallers(site, cancellationToken) ?? [] : []
         );
-        return callers.GetEnds().Any(IsUnhandled);
+        return callers.GetLeaves().Any(IsUnhandled);
 
         bool IsUnhandled(IOperation site) =>
-            CallProtection.ProtectionOfCall(site, context, cancellationToken)
-                is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false };
+            CallProtection.Analyze(site, context, cancellationToken)
+                is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, HasRetryOrPipeline: false };
     }
 }

@@ -7,15 +7,15 @@ namespace SpofAnalyzers.Rules;
 /// SPOF3015: Reports a client of an internal service that has no retry, timeout or fallback. A second instance of the service
 /// helps only if callers time out and retry.
 /// </summary>
-internal sealed class Spof3015() : BareClientRule(Rule)
+internal sealed class Spof3015() : UnprotectedClientRule(Rule)
 {
-    private const string Fix =
+    private const string HttpFixText =
         "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options. At a minimum, set a 'Timeout' that suits the caller; the default is 100 s.";
 
-    private const string GrpcFix =
+    private const string GrpcFixText =
         "Add a 'RetryPolicy' or a 'HedgingPolicy' to the channel's 'ServiceConfig', and give each call a deadline. Retry only methods that are safe to repeat.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3015",
         DiagnosticSeverity.Warning,
         "Service client has no retry, timeout or fallback",
@@ -23,26 +23,26 @@ internal sealed class Spof3015() : BareClientRule(Rule)
         "Instances restart with every release. A client without retries fails on each restart, and without a timeout it waits 100 s for an instance that hangs."
     );
 
-    protected override RuleFinding? JudgeCall(
+    protected override RuleFinding? AnalyzeCall(
         ClientFact client,
-        CallSite call,
+        ClientCallSite call,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
         if (
-            client.TimeoutsSet.Count > 0
-            || call is not { Fails: true, IsLimited: false, Location.SourceTree: { } file }
-            || Spof3001Destination.DestinationOfCall(client, call, context) is not null
-            || DescribeService(client, call.AddressWith(client), context) is not { } service
-            || OwnDeadlines.In([file], cancellationToken)
-            || IsHealthCheck(call, context, cancellationToken)
+            client.TimeoutAssignments.Count > 0
+            || call is not { IsFailurePropagated: true, HasTimeout: false, Location.SourceTree: { } file }
+            || ThirdPartyDestination.FindForCall(client, call, context) is not null
+            || DescribeService(client, call.GetEffectiveAddress(client), context) is not { } service
+            || CustomDeadlines.MayExistIn([file], cancellationToken)
+            || IsInHealthCheck(call, context, cancellationToken)
         )
         {
             return null;
         }
 
-        return About(client, call, service, client.IsGrpc ? GrpcFix : Fix, context);
+        return CreateClientFinding(client, call, service, client.IsGrpc ? GrpcFixText : HttpFixText, context);
     }
 
     /// <summary>
@@ -51,11 +51,11 @@ internal sealed class Spof3015() : BareClientRule(Rule)
     /// </summary>
     private static string? DescribeService(ClientFact client, AddressFact address, FactContext context)
     {
-        var configuredValues = address.Key is { } setting ? context.Configuration.Lookup(setting) : [];
+        var configuredValues = address.Key is { } setting ? context.Configuration.GetValues(setting) : [];
         var endpoint = configuredValues
             .Select(s => s.Value)
             .Append(address.Text ?? "")
-            .SelectMany(t => UriText.Parse(t)?.Endpoints ?? [])
+            .SelectMany(t => UriEndpointParser.Parse(t)?.Endpoints ?? [])
             .FirstOrDefault();
         if (endpoint is not { Host: var host })
         {
@@ -69,7 +69,7 @@ internal sealed class Spof3015() : BareClientRule(Rule)
             return hasOneServer ? "a remote service" : null;
         }
 
-        if (HostSuffixes.Contain(context.Options.AllowedHosts, host))
+        if (HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host))
         {
             return null;
         }
@@ -83,16 +83,16 @@ internal sealed class Spof3015() : BareClientRule(Rule)
             or HostClass.PrivateName
             or HostClass.PrivateIp
             or HostClass.Own => $"'{host}'",
-            HostClass.PublicName when HostOwner.IsLikely(host, context) => $"'{host}'",
+            HostClass.PublicName when HostOwner.IsLikelyOwnHost(host, context) => $"'{host}'",
             HostClass.Loopback or HostClass.Placeholder when address.Key is { } key => $"the service at '{key}'",
             _ => null,
         };
     }
 
     /// <summary>Returns true if the call is in an <c>IHealthCheck</c>, which is expected to fail with its dependency.</summary>
-    private static bool IsHealthCheck(CallSite call, FactContext context, CancellationToken cancellationToken) =>
-        CallLimits
-            .At(call, context, cancellationToken)
-            ?.EnclosingSymbol()
+    private static bool IsInHealthCheck(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
+        CallTimeouts
+            .GetInvocation(call, context, cancellationToken)
+            ?.GetEnclosingSymbol()
             ?.ContainingType?.AllInterfaces.Any(i => i.Name == "IHealthCheck") == true;
 }

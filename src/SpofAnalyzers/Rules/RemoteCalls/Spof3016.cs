@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3016() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Cache the result only after the call succeeds. Connect under a 'SemaphoreSlim' while the field is null, or replace the lazy value after a failure.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3016",
         DiagnosticSeverity.Warning,
         "Lazy value caches a failed remote call",
@@ -20,87 +20,97 @@ internal sealed class Spof3016() : OperationRule(Rule)
         "Lazy<T> rethrows the same exception on every use, and a faulted task stays faulted."
     );
 
-    public override IReadOnlyList<string> Creations => ["Lazy"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["Lazy"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IObjectCreationOperation { Type: INamedTypeSymbol { TypeArguments: [var value] } type } lazy
             || !type.IsInNamespace("System")
-            || lazy.Arguments.Argument("valueFactory") is not { } factory
+            || lazy.Arguments.FindArgument("valueFactory") is not { } factory
             || (
                 !CallProtection.IsTask(value)
-                && lazy.Arguments.Argument("mode")?.Core() is IFieldReferenceOperation { Field.Name: "PublicationOnly" }
+                && lazy.Arguments.FindArgument("mode")?.UnwrapConversionsAndAwaits()
+                    is IFieldReferenceOperation { Field.Name: "PublicationOnly" }
             )
-            || Holder(lazy) is not { } holder
-            || IsReplaced(holder, lazy, context, cancellationToken)
-            || Called(factory, context, cancellationToken) is not { } called
+            || FindInitializedMember(lazy) is not { } member
+            || CanBeReassigned(member, lazy, context, cancellationToken)
+            || FindRemoteMethodCalledByFactory(factory, context, cancellationToken) is not { } remoteMethod
         )
         {
             return null;
         }
 
         // A failure in a hosted service stops the process, which also discards the lazy value.
-        if (CodePhase.IsHosted(holder.ContainingType))
+        if (CodePhase.IsHostedService(member.ContainingType))
         {
             return null;
         }
 
         var isLongLived =
-            holder.IsStatic
-            || StateIndex.StateInCompilation(context).SingletonForms(holder.ContainingType, cancellationToken).Count > 0;
+            member.IsStatic
+            || StateIndex.GetOrCreate(context).GetSingletonTypes(member.ContainingType, cancellationToken).Count > 0;
         if (!isLongLived)
         {
             return null;
         }
 
-        return Finding(holder.Locations[0], Fix, holder.ContainingType.Name + "." + holder.Name, called.Name)
-            .AlsoAt(factory.Syntax.GetLocation());
+        return CreateFinding(member.Locations[0], FixText, member.ContainingType.Name + "." + member.Name, remoteMethod.Name)
+            .WithAdditionalLocations(factory.Syntax.GetLocation());
     }
 
     /// <summary>Returns true if other code can assign a new value, for example after a failure.</summary>
-    private static bool IsReplaced(ISymbol holder, IOperation lazy, FactContext context, CancellationToken cancellationToken)
+    private static bool CanBeReassigned(ISymbol member, IOperation lazy, FactContext context, CancellationToken cancellationToken)
     {
-        var references = Callers.Get(context).FindReferences(holder, cancellationToken);
+        var references = Callers.Get(context).FindReferences(member, cancellationToken);
         if (references.Any(reference => reference.Name.Parent is ArgumentSyntax { RefKindKeyword.Text: "ref" }))
         {
             return true;
         }
 
-        var writes = MemberWrites.WritesInCompilation(context);
-        return lazy.User() is ICoalesceAssignmentOperation
-            ? holder.DeclaredAccessibility != Accessibility.Private
-                || writes.GetValues(holder, cancellationToken).Any(value => value.Core().Syntax != lazy.Syntax)
-            : writes.SingleValue(holder, cancellationToken) is null;
+        var writes = MemberWrites.Get(context);
+        return lazy.GetParentSkippingConversions() is ICoalesceAssignmentOperation
+            ? member.DeclaredAccessibility != Accessibility.Private
+                || writes
+                    .GetValues(member, cancellationToken)
+                    .Any(value => value.UnwrapConversionsAndAwaits().Syntax != lazy.Syntax)
+            : writes.GetSingleValue(member, cancellationToken) is null;
     }
 
     /// <summary>
     /// Returns the member that receives the lazy value in an initializer, a constructor or <c>??=</c>, or null.
     /// </summary>
-    private static ISymbol? Holder(IOperation lazy) =>
-        lazy.User() switch
+    private static ISymbol? FindInitializedMember(IOperation lazy) =>
+        lazy.GetParentSkippingConversions() switch
         {
             IFieldInitializerOperation { InitializedFields: [var field] } => field,
             IPropertyInitializerOperation { InitializedProperties: [var property] } => property,
             ISimpleAssignmentOperation { Target: IMemberReferenceOperation target }
-                when lazy.EnclosingSymbol()
+                when lazy.GetEnclosingSymbol()
                     is IMethodSymbol { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor } => target.Member,
             ICoalesceAssignmentOperation { Target: IMemberReferenceOperation target } => target.Member,
             _ => null,
         };
 
-    private static IMethodSymbol? Called(IOperation factory, FactContext context, CancellationToken cancellationToken)
+    private static IMethodSymbol? FindRemoteMethodCalledByFactory(
+        IOperation factory,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (SourceBodies.BodiesInCompilation(context).OfDelegate(factory, cancellationToken) is { } body)
+        if (SourceOperations.Get(context).GetDelegateBody(factory, cancellationToken) is { } body)
         {
-            return new RemoteWork(context, cancellationToken).FailingIn(body)?.TargetMethod;
+            return new UnhandledRemoteCallFinder(context, cancellationToken).FindUnhandledRemoteCall(body)?.TargetMethod;
         }
 
-        if (factory.Core() is not IDelegateCreationOperation { Target: IMethodReferenceOperation { Method: var method } })
+        if (
+            factory.UnwrapConversionsAndAwaits()
+            is not IDelegateCreationOperation { Target: IMethodReferenceOperation { Method: var method } }
+        )
         {
             return null;
         }
 
-        return RemoteWork.Needed(method, context) is null ? null : method;
+        return UnhandledRemoteCallFinder.DescribeRemoteDependency(method, context) is null ? null : method;
     }
 }

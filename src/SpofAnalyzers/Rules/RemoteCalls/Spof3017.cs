@@ -6,9 +6,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3017() : OperationRule(Rule)
 {
-    private const string Fix = "Try the next provider when a call fails. Use the random number only to order the providers.";
+    private const string FixText = "Try the next provider when a call fails. Use the random number only to order the providers.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3017",
         DiagnosticSeverity.Warning,
         "Provider is selected at random without failover",
@@ -16,34 +16,35 @@ internal sealed class Spof3017() : OperationRule(Rule)
         "Several providers are redundant only if a call that fails at one of them is repeated at another."
     );
 
-    public override IReadOnlyList<string> Calls => ["Next", "NextDouble", "NextSingle", "GetInt32"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Next", "NextDouble", "NextSingle", "GetInt32"];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
     {
-        var summary = TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken);
+        var summary = FileWordFilter.Get(node.SyntaxTree, cancellationToken);
         return summary.MayMention("Random") || summary.MayMention("RandomNumberGenerator");
     }
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !IsRandom(call.TargetMethod.ContainingType, context))
+        if (operation is not IInvocationOperation call || !IsRandomNumberGenerator(call.TargetMethod.ContainingType, context))
         {
             return null;
         }
 
         var choices = new FlowSearch<IOperation>([call], GetDependents).GetNodes();
-        var finder = new ProviderFinder(context, cancellationToken);
+        var finder = new ProviderCallFinder(context, cancellationToken);
         var remoteCall = choices.Select(finder.FindCallWithoutFailover).FirstOrDefault(found => found is not null);
-        if (remoteCall is null || DevelopmentOnly.Covers(call))
+        if (remoteCall is null || DevelopmentOnlyCode.IsDevelopmentOnly(call))
         {
             return null;
         }
 
-        return Finding(call.NameLocation(), Fix, remoteCall.TargetMethod.Name).AlsoAt(remoteCall.NameLocation());
+        return CreateFinding(call.GetNameLocation(), FixText, remoteCall.TargetMethod.Name)
+            .WithAdditionalLocations(remoteCall.GetNameLocation());
     }
 
-    private static bool IsRandom(INamedTypeSymbol type, FactContext context) =>
-        context.Is(type, "System.Random") || context.Is(type, "System.Security.Cryptography.RandomNumberGenerator");
+    private static bool IsRandomNumberGenerator(INamedTypeSymbol type, FactContext context) =>
+        context.IsType(type, "System.Random") || context.IsType(type, "System.Security.Cryptography.RandomNumberGenerator");
 
     /// <summary>Returns the operations whose result or selected branch depends on the value.</summary>
     private static IEnumerable<IOperation> GetDependents(IOperation value) =>
@@ -55,7 +56,7 @@ internal sealed class Spof3017() : OperationRule(Rule)
             IArgumentOperation { Parent: IPropertyReferenceOperation indexer } => [indexer],
             IArgumentOperation { Parent: IInvocationOperation query } when IsLinq(query) => [query],
             IReturnOperation { Parent.Parent: IAnonymousFunctionOperation key }
-                when key.ReceivingCall() is { } query && IsLinq(query) => [query],
+                when key.GetReceivingCall() is { } query && IsLinq(query) => [query],
             IVariableInitializerOperation { Parent: IVariableDeclaratorOperation local } => ValueFlow.FindReads(
                 local.Symbol,
                 value
@@ -63,5 +64,6 @@ internal sealed class Spof3017() : OperationRule(Rule)
             _ => [],
         };
 
-    private static bool IsLinq(IInvocationOperation call) => call.TargetMethod.ContainingType.IsCalled("System.Linq.Enumerable");
+    private static bool IsLinq(IInvocationOperation call) =>
+        call.TargetMethod.ContainingType.HasFullName("System.Linq.Enumerable");
 }

@@ -4,29 +4,32 @@ namespace SpofAnalyzers.Rules;
 internal static class TcpReads
 {
     /// <summary>Returns true if the method reads from the connection and has no timeout or cancellation.</summary>
-    public static bool WaitForever(IObjectCreationOperation connection)
+    public static bool HasReadWithoutTimeout(IObjectCreationOperation connection)
     {
-        if (connection.User() is not IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } })
+        if (
+            connection.GetParentSkippingConversions()
+            is not IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } }
+        )
         {
             return false;
         }
 
-        var reads = false;
-        var opens = false;
-        foreach (var operation in connection.Root().Descendants())
+        var hasRead = false;
+        var getsStream = false;
+        foreach (var operation in connection.GetRootOperation().Descendants())
         {
             switch (operation)
             {
                 case IInvocationOperation { TargetMethod.Name: "GetStream", Instance: { } owner }
-                    when owner.Core() is ILocalReferenceOperation opened
+                    when owner.UnwrapConversionsAndAwaits() is ILocalReferenceOperation opened
                         && SymbolEqualityComparer.Default.Equals(opened.Local, local):
-                    opens = true;
+                    getsStream = true;
                     break;
                 case IInvocationOperation { TargetMethod.Name: "CancelAfter" or "WaitAsync" or "WhenAny" or "Poll" }:
                 case IPropertyReferenceOperation { Property.Name: "ReceiveTimeout" or "ReadTimeout" or "DataAvailable" }:
                 case IObjectCreationOperation { Type.Name: "CancellationTokenSource", Arguments.Length: > 0 }:
                     return false;
-                case IInvocationOperation read when IsRead(read):
+                case IInvocationOperation read when IsStreamRead(read):
                     if (
                         read.Arguments.Any(a =>
                             a is { ArgumentKind: ArgumentKind.Explicit, Parameter.Type.Name: "CancellationToken" }
@@ -36,15 +39,15 @@ internal static class TcpReads
                         return false;
                     }
 
-                    reads = true;
+                    hasRead = true;
                     break;
             }
         }
 
-        return opens && reads;
+        return getsStream && hasRead;
     }
 
-    private static bool IsRead(IInvocationOperation call) =>
+    private static bool IsStreamRead(IInvocationOperation call) =>
         call.TargetMethod.Name
             is "Read"
                 or "ReadAsync"

@@ -6,12 +6,12 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF4001: Reports a singleton or static member that holds the only copy of user data.</summary>
 internal sealed class Spof4001() : FactRule(Rule)
 {
-    public const string Fix =
+    public const string FixText =
         "Move the state to a shared store (a database, a distributed cache or a broker), or make it possible to rebuild the state from one.";
 
-    public const string Consequence = "each has different data";
+    public const string MultiReplicaConsequenceText = "each has different data";
 
-    public static readonly DiagnosticDescriptor Rule = Describe(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4001",
         DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
@@ -19,23 +19,23 @@ internal sealed class Spof4001() : FactRule(Rule)
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
-    public override bool AppliesTo(FactContext context) => StateFacts.Applies(context);
+    public override bool AppliesTo(FactContext context) => StateFactExtractor.ShouldAnalyze(context);
 
-    public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
-        facts.State.Select(s => JudgeState(s, context)).OfType<RuleFinding>();
+    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
+        facts.State.Select(s => AnalyzeState(s, context)).OfType<RuleFinding>();
 
     /// <summary>
     /// Analyzes the state members of a type. Method bodies are bound only for types that have a candidate member, because symbol
     /// start and end actions for every type cost the IDE more than all other rules together.
     /// </summary>
-    public override IEnumerable<RuleFinding> JudgeType(
+    public override IEnumerable<RuleFinding> AnalyzeType(
         INamedTypeSymbol type,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        StateFacts
-            .OfType(type, StateIndex.StateInCompilation(context), cancellationToken)
-            .Select(s => JudgeState(s, context))
+        StateFactExtractor
+            .ExtractFromType(type, StateIndex.GetOrCreate(context), cancellationToken)
+            .Select(s => AnalyzeState(s, context))
             .OfType<RuleFinding>();
 
     /// <summary>Returns a warning for state of tier A, or an informational finding for state of tier B.</summary>
@@ -43,25 +43,25 @@ internal sealed class Spof4001() : FactRule(Rule)
     /// Null for ignored types, queues that a hosted service drains, saga or outbox persistence, and state below the configured
     /// minimum tier.
     /// </returns>
-    public static RuleFinding? JudgeState(StateFact fact, FactContext context)
+    public static RuleFinding? AnalyzeState(StateFact fact, FactContext context)
     {
         if (
             fact.IsDrainedByHostedService
             || fact.IsMessagingPersistence
-            || fact.Tier > context.Options.StateMinTier
-            || IsIgnored(fact, context.Options.StateTypesIgnored)
+            || fact.Tier > context.Options.MinReportedStateTier
+            || IsIgnored(fact, context.Options.IgnoredStateTypes)
         )
         {
             return null;
         }
 
         var owner = fact.Member.ContainingType;
-        var additional = ImmutableArray.CreateBuilder<Location>(2);
-        foreach (var location in new[] { fact.Insertion, fact.Removal })
+        var additionalLocations = ImmutableArray.CreateBuilder<Location>(2);
+        foreach (var location in new[] { fact.InsertionLocation, fact.RemovalLocation })
         {
             if (location is not null)
             {
-                additional.Add(location);
+                additionalLocations.Add(location);
             }
         }
 
@@ -73,27 +73,31 @@ internal sealed class Spof4001() : FactRule(Rule)
             .Add("hasSharedCache", fact.Shape == StateShape.Map && HasSharedCache(context) ? "true" : null);
         return new RuleFinding(
             Rule,
-            Fix,
+            FixText,
             severity,
             fact.Location,
-            additional.ToImmutable(),
-            ImmutableArray.Create(owner.Name + "." + fact.Member.Name, fact.Element),
+            additionalLocations.ToImmutable(),
+            ImmutableArray.Create(owner.Name + "." + fact.Member.Name, fact.ElementDescription),
             properties
         )
         {
-            Replicated = fact is { Tier: StateTier.B, IsOriginal: true } ? (Consequence, null) : null,
+            MultiReplicaImpact = fact is { Tier: StateTier.B, IsSourceOfTruth: true }
+                ? (MultiReplicaConsequenceText, null)
+                : null,
         };
     }
 
     /// <summary>Returns true if the project always registers a server as its distributed cache.</summary>
     private static bool HasSharedCache(FactContext context) =>
-        DistributedCaches.FindRegistrations(context, CancellationToken.None).Any(call => !DevelopmentOnly.Covers(call))
-        && !CallSearch.Mentions(context, CancellationToken.None, "AddDistributedMemoryCache");
+        DistributedCaches
+            .FindRegistrations(context, CancellationToken.None)
+            .Any(call => !DevelopmentOnlyCode.IsDevelopmentOnly(call))
+        && !CallSearch.ContainsAnyIdentifier(context, CancellationToken.None, "AddDistributedMemoryCache");
 
     private static bool IsIgnored(StateFact fact, IReadOnlyCollection<string> names) =>
         names.Count > 0
         && (
-            names.Any(n => n == fact.Element || n.EndsWith("." + fact.Element, StringComparison.Ordinal))
+            names.Any(n => n == fact.ElementDescription || n.EndsWith("." + fact.ElementDescription, StringComparison.Ordinal))
             || names.Contains(fact.Member.ContainingType.Name)
             || names.Contains(fact.Member.ContainingType.ToDisplayString())
         );

@@ -8,35 +8,41 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 {
-    private const string Cache = "IMemoryCache";
+    private const string MemoryCacheInterfaceName = "IMemoryCache";
 
-    public override IReadOnlyList<string> Calls => ["Set"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Set"];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken) is var summary
-        && (summary.MayMention(Cache) || summary.MayMention("MemoryCache"));
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        FileWordFilter.Get(node.SyntaxTree, cancellationToken) is var summary
+        && (summary.MayMention(MemoryCacheInterfaceName) || summary.MayMention("MemoryCache"));
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !IsCache(call) || context.Options.StateMinTier == StateTier.A)
+        if (
+            operation is not IInvocationOperation call
+            || !IsMemoryCacheSet(call)
+            || context.Options.MinReportedStateTier == StateTier.A
+        )
         {
             return null;
         }
 
-        var isUnrecoverable = IsHandedOver(call, context, cancellationToken);
-        var storedValue = isUnrecoverable ? call.Arguments.Argument("value")?.Core() : Brought(call);
+        var isUnrecoverable = IsUnrecoverableEntry(call, context, cancellationToken);
+        var storedValue = isUnrecoverable
+            ? call.Arguments.FindArgument("value")?.UnwrapConversionsAndAwaits()
+            : GetCachedParameter(call);
         if (storedValue is not { Type: { } type })
         {
             return null;
         }
 
-        var item = StateIndex.StateInCompilation(context).Content.Find(type) ?? (isUnrecoverable ? type : null);
+        var item = StateIndex.GetOrCreate(context).DomainTypes.FindDomainType(type) ?? (isUnrecoverable ? type : null);
         if (
             item is null
-            || context.Options.StateTypesIgnored.Contains(item.Name)
-            || !(isUnrecoverable || CodePhase.IsServing(operation, context))
-            || DevelopmentOnly.Covers(operation)
-            || WriteThrough.IsIn(Callbacks.GetScope(operation))
+            || context.Options.IgnoredStateTypes.Contains(item.Name)
+            || !(isUnrecoverable || CodePhase.RunsWhileServing(operation, context))
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetScope(operation))
             || (!isUnrecoverable && HasOtherSource(type, context, cancellationToken))
         )
         {
@@ -44,12 +50,17 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         }
 
         var severity = isUnrecoverable ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
-        return Finding(call.NameLocation(), Spof4001.Fix, call.Receiver()?.Syntax.ToString() ?? "cache", item.Name) with
+        return CreateFinding(
+            call.GetNameLocation(),
+            Spof4001.FixText,
+            call.GetReceiver()?.Syntax.ToString() ?? "cache",
+            item.Name
+        ) with
         {
             Severity = severity,
-            AdditionalLocations = (call.Receiver()?.Core() as IFieldReferenceOperation)?.Field.Locations
+            AdditionalLocations = (call.GetReceiver()?.UnwrapConversionsAndAwaits() as IFieldReferenceOperation)?.Field.Locations
                 ?? ImmutableArray<Location>.Empty,
-            Replicated = isUnrecoverable ? (Spof4001.Consequence, null) : null,
+            MultiReplicaImpact = isUnrecoverable ? (Spof4001.MultiReplicaConsequenceText, null) : null,
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "inProcessState")
                 .Add("stateShape", "map")
@@ -57,78 +68,96 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         };
     }
 
-    private static bool IsCache(IInvocationOperation call) =>
+    private static bool IsMemoryCacheSet(IInvocationOperation call) =>
         call.TargetMethod is { Name: "Set", ContainingType: { Name: "CacheExtensions" } type } && type.IsInNamespace("Microsoft");
 
     /// <summary>
     /// Returns true if the entry cannot be reloaded from another source: its key is random, its value is a random code, or it is
     /// removed when it is read.
     /// </summary>
-    private static bool IsHandedOver(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static bool IsUnrecoverableEntry(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var (key, value) = (call.Arguments.Argument("key"), call.Arguments.Argument("value")?.Core());
-        if (MakingOf(key).Any(IsDrawn))
+        var (key, value) = (
+            call.Arguments.FindArgument("key"),
+            call.Arguments.FindArgument("value")?.UnwrapConversionsAndAwaits()
+        );
+        if (GetLocalInitializerOperations(key).Any(GeneratesRandomValue))
         {
             return true;
         }
 
-        if (key?.Core() is not { ConstantValue.HasValue: false } || Reads(Callbacks.GetScope(call)))
+        if (
+            key?.UnwrapConversionsAndAwaits() is not { ConstantValue.HasValue: false }
+            || ReadsFromCache(Callbacks.GetScope(call))
+        )
         {
             return false;
         }
 
         var isRandomCode =
             value?.Type is { SpecialType: SpecialType.System_String or SpecialType.System_Int32 }
-            && MakingOf(value).Concat(value.DescendantsAndSelf()).Any(IsDrawn);
-        return isRandomCode || IsTakenOut(call, context, cancellationToken);
+            && GetLocalInitializerOperations(value).Concat(value.DescendantsAndSelf()).Any(GeneratesRandomValue);
+        return isRandomCode || IsRemovedWhenRead(call, context, cancellationToken);
 
-        IEnumerable<IOperation> MakingOf(IOperation? used) =>
-            used.DescendantsAndSelf()
+        IEnumerable<IOperation> GetLocalInitializerOperations(IOperation? expression) =>
+            expression
+                .DescendantsAndSelf()
                 .OfType<ILocalReferenceOperation>()
                 .SelectMany(local =>
-                    SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken).DescendantsAndSelf()
+                    SourceOperations.Get(context).GetInitializer(local.Local, cancellationToken).DescendantsAndSelf()
                 );
     }
 
-    private static bool IsDrawn(IOperation made) =>
-        made is IInvocationOperation { TargetMethod: var method }
+    private static bool GeneratesRandomValue(IOperation operation) =>
+        operation is IInvocationOperation { TargetMethod: var method }
         && (method.Name == "NewGuid" || method.ContainingType.Name.StartsWith("Random", StringComparison.Ordinal));
 
     /// <summary>
     /// Returns true if other code in the same class reads and removes an entry without adding one. A removal without a read is
     /// ordinary cache invalidation.
     /// </summary>
-    private static bool IsTakenOut(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+    private static bool IsRemovedWhenRead(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         CallSearch
-            .CallsByName("Remove", context, cancellationToken)
+            .FindCallsByName("Remove", context, cancellationToken)
             .Where(removal =>
-                IsOn(removal, "Remove")
+                IsCacheCall(removal, "Remove")
                 && removal.Syntax.SyntaxTree == call.Syntax.SyntaxTree
                 && removal.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
                     == call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
             )
             .Select(Callbacks.GetScope)
-            .Any(scope => Reads(scope) && !WriteThrough.IsIn(scope) && !scope.Descendants().Any(o => IsOn(o, "Set")));
+            .Any(scope =>
+                ReadsFromCache(scope)
+                && !WriteThroughDetector.ContainsPersistenceCall(scope)
+                && !scope.Descendants().Any(o => IsCacheCall(o, "Set"))
+            );
 
-    private static bool Reads(IOperation scope) => scope.Descendants().Any(o => IsOn(o, "TryGetValue") || IsOn(o, "Get"));
+    private static bool ReadsFromCache(IOperation scope) =>
+        scope.Descendants().Any(o => IsCacheCall(o, "TryGetValue") || IsCacheCall(o, "Get"));
 
-    private static bool IsOn(IOperation operation, string method) =>
-        operation is IInvocationOperation { TargetMethod: { ContainingType.Name: Cache or "CacheExtensions" } called }
-        && called.Name == method;
+    private static bool IsCacheCall(IOperation operation, string methodName) =>
+        operation
+            is IInvocationOperation
+            {
+                TargetMethod: { ContainingType.Name: MemoryCacheInterfaceName or "CacheExtensions" } called
+            }
+        && called.Name == methodName;
 
     /// <summary>Returns the cached value if it is a parameter of the enclosing code; otherwise, null.</summary>
-    private static IParameterReferenceOperation? Brought(IInvocationOperation call) =>
-        call.Arguments.Argument("value")?.Core() as IParameterReferenceOperation;
+    private static IParameterReferenceOperation? GetCachedParameter(IInvocationOperation call) =>
+        call.Arguments.FindArgument("value")?.UnwrapConversionsAndAwaits() as IParameterReferenceOperation;
 
     /// <summary>
     /// Returns true if a cache factory creates entries of the type, or other code caches a non-parameter value of it.
     /// </summary>
     private static bool HasOtherSource(ITypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
         new[] { "GetOrCreate", "GetOrCreateAsync" }
-            .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
-            .Any(c => IsOf(c, type))
-        || CallSearch.CallsByName("Set", context, cancellationToken).Any(c => IsCache(c) && IsOf(c, type) && Brought(c) is null);
+            .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
+            .Any(c => HasEntryType(c, type))
+        || CallSearch
+            .FindCallsByName("Set", context, cancellationToken)
+            .Any(c => IsMemoryCacheSet(c) && HasEntryType(c, type) && GetCachedParameter(c) is null);
 
-    private static bool IsOf(IInvocationOperation call, ITypeSymbol type) =>
+    private static bool HasEntryType(IInvocationOperation call, ITypeSymbol type) =>
         call.TargetMethod.TypeArguments is [var entry] && SymbolEqualityComparer.Default.Equals(entry, type);
 }

@@ -9,7 +9,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
 {
     /// <summary>The words that name business records whose numbers must be unique.</summary>
-    private static readonly string[] Documents =
+    private static readonly string[] BusinessDocumentWords =
     [
         "Invoice",
         "Order",
@@ -28,7 +28,7 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
     ];
 
     /// <summary>The words that identify a counter as a statistic or a technical value.</summary>
-    private static readonly string[] Figures =
+    private static readonly string[] StatisticWords =
     [
         "Count",
         "Total",
@@ -41,9 +41,9 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
         "Version",
     ];
 
-    public override IReadOnlyList<string> Calls => ["Increment"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Increment"];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         node
             is InvocationExpressionSyntax
             {
@@ -58,7 +58,7 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
         && (access ?? target as SimpleNameSyntax)?.Identifier.ValueText is { } field
         && IsDocumentNumber(field, call.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "");
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation
@@ -67,25 +67,25 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
                     TargetMethod.ContainingType.Name: "Interlocked",
                     Arguments: [{ Value: IFieldReferenceOperation { Field: var field } }]
                 }
-            || !MayConcern(operation.Syntax, context, cancellationToken)
+            || !MayApplyToNode(operation.Syntax, context, cancellationToken)
             || field.ContainingType is not { } owner
-            || (!field.IsStatic && StateIndex.StateInCompilation(context).SingletonForms(owner, cancellationToken).Count == 0)
-            || Array.IndexOf(context.Options.StateTypesIgnored.ToArray(), owner.Name) >= 0
-            || context.Options.StateMinTier == StateTier.A
+            || (!field.IsStatic && StateIndex.GetOrCreate(context).GetSingletonTypes(owner, cancellationToken).Count == 0)
+            || Array.IndexOf(context.Options.IgnoredStateTypes.ToArray(), owner.Name) >= 0
+            || context.Options.MinReportedStateTier == StateTier.A
             // An in-memory store gets its own finding. A counter that is assigned elsewhere resumes from that value.
-            || owner.GetMembers().OfType<IFieldSymbol>().Any(f => StateContainer.ContainerOfType(f.Type) is not null)
-            || SourceBodies.BodiesInCompilation(context).Assignments(field, cancellationToken).Any()
-            || DevelopmentOnly.Covers(operation)
-            || WriteThrough.IsIn(operation.Root())
+            || owner.GetMembers().OfType<IFieldSymbol>().Any(f => StateContainer.FromType(f.Type) is not null)
+            || SourceOperations.Get(context).GetAssignedValues(field, cancellationToken).Any()
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || WriteThroughDetector.ContainsPersistenceCall(operation.GetRootOperation())
         )
         {
             return null;
         }
 
-        return Finding(field.Locations[0], Spof4001.Fix, owner.Name + "." + field.Name, "the last issued number") with
+        return CreateFinding(field.Locations[0], Spof4001.FixText, owner.Name + "." + field.Name, "the last issued number") with
         {
             Severity = DiagnosticSeverity.Info,
-            AdditionalLocations = ImmutableArray.Create(operation.NameLocation()),
+            AdditionalLocations = ImmutableArray.Create(operation.GetNameLocation()),
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "inProcessState")
                 .Add("stateShape", "scalar")
@@ -93,9 +93,11 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
         };
     }
 
-    private static bool IsDocumentNumber(string field, string owner) =>
-        (Speaks(field, Documents) || Speaks(owner, Documents)) && !Speaks(field, Figures) && !Speaks(owner, Figures);
+    private static bool IsDocumentNumber(string fieldName, string ownerTypeName) =>
+        (ContainsAnyWord(fieldName, BusinessDocumentWords) || ContainsAnyWord(ownerTypeName, BusinessDocumentWords))
+        && !ContainsAnyWord(fieldName, StatisticWords)
+        && !ContainsAnyWord(ownerTypeName, StatisticWords);
 
-    private static bool Speaks(string name, string[] words) =>
+    private static bool ContainsAnyWord(string name, string[] words) =>
         Array.Exists(words, w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 }

@@ -8,10 +8,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4002() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Write the work to an outbox table or a broker before accepting it. Let the worker read it from there.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4002",
         DiagnosticSeverity.Warning,
         "Accepted work is queued only in memory",
@@ -19,9 +19,10 @@ internal sealed class Spof4002() : OperationRule(Rule)
         "Accepted work that waits in an in-process channel, queue or task is lost when the process stops. Write it to an outbox table or a broker first."
     );
 
-    public override IReadOnlyList<string> Calls => ["Enqueue", "TryWrite", "WriteAsync", "Add", "TryAdd", "Push", "Run"];
+    public override IReadOnlyList<string> CalledMethodNames =>
+        ["Enqueue", "TryWrite", "WriteAsync", "Add", "TryAdd", "Push", "Run"];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         node switch
         {
             InvocationExpressionSyntax
@@ -30,10 +31,10 @@ internal sealed class Spof4002() : OperationRule(Rule)
             } => receiver
                 is IdentifierNameSyntax { Identifier.ValueText: "Task" }
                     or MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Task" },
-            _ => HostedServiceNames.NamesInCompilation(context, cancellationToken).AreWritten,
+            _ => HostedServiceMentions.Get(context, cancellationToken).MayHaveHostedService,
         };
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is not IInvocationOperation { TargetMethod: { ContainingType: { } type } method } call)
         {
@@ -42,109 +43,119 @@ internal sealed class Spof4002() : OperationRule(Rule)
 
         if (call.Instance is { } instance)
         {
-            if (!ContainerOperations.IsReceiver(instance.Type))
+            if (!ContainerOperations.IsContainerOrChannelEnd(instance.Type))
             {
                 return null;
             }
 
-            return Queue(call, context, cancellationToken)
-                ?? Channel(call, context, cancellationToken)
-                ?? Functions(call, context, cancellationToken);
+            return AnalyzeMemberQueue(call, context, cancellationToken)
+                ?? AnalyzeInjectedChannel(call, context, cancellationToken)
+                ?? AnalyzeDelegateQueue(call, context, cancellationToken);
         }
 
         if (
             method.Name != "Run"
-            || !context.Is(type, "System.Threading.Tasks.Task")
-            || Spof4002Tasks.Item(call, context) is not { } item
-            || DevelopmentOnly.Covers(call)
+            || !context.IsType(type, "System.Threading.Tasks.Task")
+            || FireAndForgetTaskAnalysis.FindCapturedDomainType(call, context) is not { } item
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
         )
         {
             return null;
         }
 
-        return FindingAt(call, "Task.Run", $"processes {item.Name} after the response is sent", IsCritical(item.Name), []);
+        return CreateQueuedWorkFinding(
+            call,
+            "Task.Run",
+            $"processes {item.Name} after the response is sent",
+            IsCriticalDataName(item.Name),
+            []
+        );
     }
 
     /// <summary>Reports an insertion into a member that a hosted service drains.</summary>
-    private RuleFinding? Queue(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeMemberQueue(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            Spof4002Channels.Held(call.Instance!)
+            WorkChannelAnalysis.GetContainerReference(call.Instance!)
                 is not IMemberReferenceOperation { Member: { ContainingType: var owner } member }
             || !owner.Locations.Any(l => l.IsInSource)
-            || !MayWait(call.Instance!.Type!, owner)
-            || StateFacts
-                .OfType(owner, StateIndex.StateInCompilation(context), cancellationToken)
-                .FirstOrDefault(f => IsThis(f, member, call))
+            || !MayHoldPendingWork(call.Instance!.Type!, owner)
+            || StateFactExtractor
+                .ExtractFromType(owner, StateIndex.GetOrCreate(context), cancellationToken)
+                .FirstOrDefault(f => IsFirstInsertion(f, member, call))
                 is not { } fact
-            || ContainerOperations.DropsItems(owner, cancellationToken)
-            || Spof4002Channels.ArePersistedBefore(call, context, cancellationToken)
+            || ContainerOperations.UsesDroppingChannel(owner, cancellationToken)
+            || WorkChannelAnalysis.IsPersistedBeforeEnqueue(call, context, cancellationToken)
         )
         {
             return null;
         }
 
-        return FindingAt(
+        return CreateQueuedWorkFinding(
             call,
             owner.Name + "." + member.Name,
-            $"queues {fact.Element} in memory",
-            fact.Tier == StateTier.A && IsCritical(fact.Element) && IsCritical(owner.Name),
-            [fact.Location, fact.Removal]
+            $"queues {fact.ElementDescription} in memory",
+            fact.Tier == StateTier.A && IsCriticalDataName(fact.ElementDescription) && IsCriticalDataName(owner.Name),
+            [fact.Location, fact.RemovalLocation]
         );
     }
 
     /// <summary>Reports a write to an injected channel that a hosted service reads.</summary>
-    private RuleFinding? Channel(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeInjectedChannel(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (
-            Spof4002Channels.Shared(call, context, cancellationToken) is not { } channel
-            || DevelopmentOnly.Covers(call)
-            || Spof4002Channels.ArePersistedBefore(call, context, cancellationToken)
+            WorkChannelAnalysis.FindInjectedChannel(call, context, cancellationToken) is not { } channel
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
+            || WorkChannelAnalysis.IsPersistedBeforeEnqueue(call, context, cancellationToken)
         )
         {
             return null;
         }
 
-        return FindingAt(
+        return CreateQueuedWorkFinding(
             call,
             $"Channel<{channel.Item.Name}>",
             $"queues {channel.Item.Name} in memory",
-            IsCritical(channel.Item.Name),
-            [channel.Creation.NameLocation(), channel.Reading.NameLocation()]
+            IsCriticalDataName(channel.Item.Name),
+            [channel.Creation.GetNameLocation(), channel.Reading.GetNameLocation()]
         );
     }
 
     /// <summary>Reports an insertion into a queue of delegates.</summary>
-    private RuleFinding? Functions(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeDelegateQueue(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            Spof4002Functions.Find(call, context, cancellationToken) is not var (queue, item, locations)
-            || DevelopmentOnly.Covers(call)
+            DelegateQueueAnalysis.FindQueuedWork(call, context, cancellationToken) is not var (queue, item, locations)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
         )
         {
             return null;
         }
 
-        return FindingAt(
+        return CreateQueuedWorkFinding(
             call,
             queue.ContainingType.Name + "." + queue.Name,
             $"queues {item.Name} in memory",
-            IsCritical(item.Name) && IsCritical(queue.ContainingType.Name),
+            IsCriticalDataName(item.Name) && IsCriticalDataName(queue.ContainingType.Name),
             locations.Cast<Location?>()
         );
     }
 
-    private RuleFinding FindingAt(
+    private RuleFinding CreateQueuedWorkFinding(
         IInvocationOperation call,
-        string what,
-        string how,
+        string subject,
+        string description,
         bool isCritical,
-        IEnumerable<Location?> additional
+        IEnumerable<Location?> additionalLocations
     ) =>
-        Finding(call.NameLocation(), Fix, what, how) with
+        CreateFinding(call.GetNameLocation(), FixText, subject, description) with
         {
             Severity = isCritical ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-            AdditionalLocations = additional.OfType<Location>().ToImmutableArray(),
+            AdditionalLocations = additionalLocations.OfType<Location>().ToImmutableArray(),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 
@@ -152,15 +163,15 @@ internal sealed class Spof4002() : OperationRule(Rule)
     /// Returns true if the container is a queue or a channel, or belongs to a hosted service. This cheap check runs before the
     /// state analysis.
     /// </summary>
-    private static bool MayWait(ITypeSymbol container, INamedTypeSymbol owner) =>
-        StateContainer.ContainerOfType(container) is not { Shape: not StateShape.Queue } || CodePhase.IsHosted(owner);
+    private static bool MayHoldPendingWork(ITypeSymbol container, INamedTypeSymbol owner) =>
+        StateContainer.FromType(container) is not { Shape: not StateShape.Queue } || CodePhase.IsHostedService(owner);
 
     /// <summary>Returns true if the call is the first insertion into the drained member, so that it is reported once.</summary>
-    private static bool IsThis(StateFact fact, ISymbol member, IOperation call) =>
-        fact is { IsDrainedByHostedService: true, IsMessagingPersistence: false, Insertion: { } insertion }
+    private static bool IsFirstInsertion(StateFact fact, ISymbol member, IOperation call) =>
+        fact is { IsDrainedByHostedService: true, IsMessagingPersistence: false, InsertionLocation: { } insertion }
         && SymbolEqualityComparer.Default.Equals(fact.Member.OriginalDefinition, member.OriginalDefinition)
         && insertion.SourceTree == call.Syntax.SyntaxTree
         && insertion.SourceSpan.IntersectsWith(call.Syntax.Span);
 
-    private static bool IsCritical(string name) => !ExpendableData.IsNamedBy(name);
+    private static bool IsCriticalDataName(string name) => !ExpendableData.IsExpendableName(name);
 }

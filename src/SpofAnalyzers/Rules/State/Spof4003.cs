@@ -6,13 +6,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4003() : OperationRule(Rule)
 {
-    private const string Cached = "cache entries";
-    private const string Fix =
+    private const string CacheEntriesText = "cache entries";
+    private const string FixText =
         "Register a cache that all replicas share. For example, call 'AddStackExchangeRedisCache' (package Microsoft.Extensions.Caching.StackExchangeRedis).";
 
-    private static readonly string[] Uses = ["Session", "AddSessionStateTempDataProvider", "AddSessionTokenCaches"];
+    private static readonly string[] SessionUsageNames = ["Session", "AddSessionStateTempDataProvider", "AddSessionTokenCaches"];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4003",
         DiagnosticSeverity.Warning,
         "Session state is stored in process memory",
@@ -20,15 +20,19 @@ internal sealed class Spof4003() : OperationRule(Rule)
         "Sessions are stored in the registered IDistributedCache. MVC and Razor Pages register an in-memory implementation by default, which replicas do not share."
     );
 
-    public override IReadOnlyList<string> Calls => ["AddSession", "AddDistributedMemoryCache"];
+    public override IReadOnlyList<string> CalledMethodNames => ["AddSession", "AddDistributedMemoryCache"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation { TargetMethod.ContainingType: { } type } call
-            || type.Name is not (Spof4003Caches.SessionExtensions or Spof4003Caches.MemoryExtensions)
-            || DevelopmentOnly.Covers(operation)
-            || RegistrationBranch.AsksForMemory(operation.Syntax)
+            || type.Name
+                is not (
+                    CacheRegistrationAnalysis.SessionExtensionsTypeName
+                    or CacheRegistrationAnalysis.MemoryCacheExtensionsTypeName
+                )
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax)
         )
         {
             return null;
@@ -36,59 +40,62 @@ internal sealed class Spof4003() : OperationRule(Rule)
 
         // A registered session stores nothing unless the middleware is added too.
         var hasSession =
-            CallSearch.Mentions(context, cancellationToken, "AddSession")
-            && CallSearch.Mentions(context, cancellationToken, "UseSession");
-        var isSession = type.Name == Spof4003Caches.SessionExtensions;
-        if (!isSession && Spof4003Caches.IsOneArm(call.Syntax, context, cancellationToken))
+            CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddSession")
+            && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSession");
+        var isSession = type.Name == CacheRegistrationAnalysis.SessionExtensionsTypeName;
+        if (!isSession && CacheRegistrationAnalysis.IsConditionalAlternative(call.Syntax, context, cancellationToken))
         {
             return CreateConditionalCacheFinding(call, hasSession);
         }
 
-        if (isSession != hasSession || Spof4003Caches.HasOther(context, cancellationToken))
+        if (isSession != hasSession || CacheRegistrationAnalysis.MayHaveSharedCache(context, cancellationToken))
         {
             return null;
         }
 
         if (!isSession)
         {
-            var only = FindingAt(call, Cached, "") with { Severity = DiagnosticSeverity.Info };
-            return Spof4003Caches.HoldsOriginals(context, cancellationToken)
-                ? only.WithSeveralInstances(Spof4001.Consequence)
-                : only;
+            var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, "") with { Severity = DiagnosticSeverity.Info };
+            return CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
+                ? cacheFinding.WithMultiReplicaImpact(Spof4001.MultiReplicaConsequenceText)
+                : cacheFinding;
         }
 
-        if (Spof4003Caches.Memory(context, cancellationToken) is not { } memoryCacheCall)
+        if (CacheRegistrationAnalysis.FindMemoryCacheRegistration(context, cancellationToken) is not { } memoryCacheCall)
         {
             return null;
         }
 
-        return FindingAt(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')") with
+        return CreateInMemoryCacheFinding(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')") with
         {
-            AdditionalLocations = ImmutableArray.Create(memoryCacheCall.NameLocation()),
-            Severity = IsUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
+            AdditionalLocations = ImmutableArray.Create(memoryCacheCall.GetNameLocation()),
+            Severity = IsSessionUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
         };
     }
 
     private RuleFinding CreateConditionalCacheFinding(IInvocationOperation call, bool hasSession)
     {
-        var (contents, branch) = hasSession ? ("sessions", "sessions") : (Cached, "cache");
-        var finding = FindingAt(call, contents, " in this branch").With("branch", branch) with
+        var (contents, branch) = hasSession ? ("sessions", "sessions") : (CacheEntriesText, "cache");
+        var finding = CreateInMemoryCacheFinding(call, contents, " in this branch").WithProperty("branch", branch) with
         {
             Severity = DiagnosticSeverity.Info,
         };
-        return hasSession ? finding.WithSeveralInstances("each takes this branch and has different data") : finding;
+        return hasSession ? finding.WithMultiReplicaImpact("each takes this branch and has different data") : finding;
     }
 
     /// <summary>
     /// Returns true if the project has controllers or pages and no source code uses the session. A package may still use it.
     /// </summary>
-    private static bool IsUnused(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.Mentions(context, cancellationToken, "Controller", "PageModel")
+    private static bool IsSessionUnused(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.ContainsAnyIdentifier(context, cancellationToken, "Controller", "PageModel")
         && !context
-            .Sources.Others.Prepend(context.Compilation)
+            .Sources.OtherCompilations.Prepend(context.Compilation)
             .SelectMany(c => c.SyntaxTrees)
-            .Any(tree => Array.Exists(Uses, name => NameMentions.MentionsOfName(name, tree, cancellationToken).Any()));
+            .Any(tree =>
+                Array.Exists(SessionUsageNames, name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
+            );
 
-    private RuleFinding FindingAt(IInvocationOperation call, string what, string why) =>
-        Finding(call.NameLocation(), Fix, call.TargetMethod.Name, what, why).With("dependencyKind", "inProcessState");
+    private RuleFinding CreateInMemoryCacheFinding(IInvocationOperation call, string contents, string qualifier) =>
+        CreateFinding(call.GetNameLocation(), FixText, call.TargetMethod.Name, contents, qualifier)
+            .WithProperty("dependencyKind", "inProcessState");
 }

@@ -6,13 +6,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4004() : OperationRule(Rule)
 {
-    private const string ShareKeys =
+    private const string ShareKeysAdvice =
         "Call PersistKeysToDbContext (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore)";
 
-    private const string Fix =
+    private const string FixText =
         "Store the keys where all replicas can read them. Use 'PersistKeysToDbContext' (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore), 'PersistKeysToStackExchangeRedis' (package Microsoft.AspNetCore.DataProtection.StackExchangeRedis) or 'PersistKeysToAzureBlobStorage' (package Azure.Extensions.AspNetCore.DataProtection.Blobs).";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4004",
         DiagnosticSeverity.Warning,
         "Data Protection keys are not shared",
@@ -24,7 +24,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
     /// The methods that make an application issue protected cookies or tokens, with their declaring types. The most specific
     /// methods come first.
     /// </summary>
-    private static readonly (string Name, string Type)[] Issuers =
+    private static readonly (string Name, string Type)[] CookieIssuingMethods =
     [
         ("AddDataProtection", "DataProtectionServiceCollectionExtensions"),
         ("AddCookie", "CookieExtensions"),
@@ -43,7 +43,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
     ];
 
     /// <summary>The IdentityServer and OpenIddict methods that make each instance generate its own token keys.</summary>
-    private static readonly string[] TokenKeys =
+    private static readonly string[] PerInstanceTokenKeyMethodNames =
     [
         "AddDeveloperSigningCredential",
         "AddDevelopmentSigningCertificate",
@@ -53,7 +53,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
     ];
 
     /// <summary>The names that indicate pages or forms, whose antiforgery tokens MVC protects.</summary>
-    private static readonly string[] Pages =
+    private static readonly string[] PageOrFormIndicatorNames =
     [
         "View",
         "PartialView",
@@ -67,21 +67,26 @@ internal sealed class Spof4004() : OperationRule(Rule)
         "AutoValidateAntiforgeryTokenAttribute",
     ];
 
-    public override IReadOnlyList<string> Calls =>
-        [.. Issuers.Select(i => i.Name), .. TokenKeys, "UseEphemeralDataProtectionProvider", "PersistKeysToFileSystem"];
+    public override IReadOnlyList<string> CalledMethodNames =>
+        [
+            .. CookieIssuingMethods.Select(i => i.Name),
+            .. PerInstanceTokenKeyMethodNames,
+            "UseEphemeralDataProtectionProvider",
+            "PersistKeysToFileSystem",
+        ];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation.Syntax is InvocationExpressionSyntax syntax
-            && TreeNames.NameOf(syntax) is { } method
-            && TokenKeys.Contains(method)
+            && SyntaxNameIndex.GetSimpleName(syntax) is { } method
+            && PerInstanceTokenKeyMethodNames.Contains(method)
         )
         {
             // The methods have distinctive names, so a call into a missing package counts too.
             var isOfLibrary =
                 operation is IInvalidOperation or { Type.Name: "IIdentityServerBuilder" or "OpenIddictServerBuilder" };
-            return isOfLibrary && MayRunInProduction(operation) ? OfTokenKeys(operation) : null;
+            return isOfLibrary && MayRunInProduction(operation) ? CreateTokenKeyFinding(operation) : null;
         }
 
         if (operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type, Name: var name } } call)
@@ -95,18 +100,18 @@ internal sealed class Spof4004() : OperationRule(Rule)
         }
 
         if (
-            !Issuers.Contains((name, type))
-            || DevelopmentOnly.Covers(operation)
-            || !IsFirst(call, context, cancellationToken)
-            || IsConfigured(context, cancellationToken)
+            !CookieIssuingMethods.Contains((name, type))
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || !IsPrimaryCookieIssuingCall(call, context, cancellationToken)
+            || IsKeyStorageConfigured(context, cancellationToken)
         )
         {
             return null;
         }
 
-        return FindingAt(
+        return CreateKeyStorageFinding(
             call,
-            "uses machine-local keys. Other replicas reject its cookies. " + ShareKeys,
+            "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice,
             DiagnosticSeverity.Info
         );
     }
@@ -120,52 +125,56 @@ internal sealed class Spof4004() : OperationRule(Rule)
         var name = call.TargetMethod.Name;
         if (
             name == "UseEphemeralDataProtectionProvider"
-            && !(RegistrationBranch.IsConditional(call.Syntax) && HasOther(context, cancellationToken))
+            && !(RegistrationConditions.IsConditional(call.Syntax) && HasPersistentKeyStorage(context, cancellationToken))
         )
         {
-            return FindingAt(call, "loses its keys on restart. Users are signed out. " + ShareKeys, DiagnosticSeverity.Warning);
+            return CreateKeyStorageFinding(
+                call,
+                "loses its keys on restart. Users are signed out. " + ShareKeysAdvice,
+                DiagnosticSeverity.Warning
+            );
         }
 
-        return name == "PersistKeysToFileSystem" ? OfFolder(call) : null;
+        return name == "PersistKeysToFileSystem" ? AnalyzeKeyFolder(call) : null;
     }
 
     /// <summary>
     /// Reports keys that are stored in a folder, unless it is a UNC path. The code does not show whether any other folder is a
     /// shared volume, so the finding is informational.
     /// </summary>
-    private RuleFinding? OfFolder(IInvocationOperation call)
+    private RuleFinding? AnalyzeKeyFolder(IInvocationOperation call)
     {
-        var path = call.Arguments.Argument("directory")?.Core()
+        var path = call.Arguments.FindArgument("directory")?.UnwrapConversionsAndAwaits()
             is IObjectCreationOperation { Arguments: [{ Value: var pathArgument }] }
             ? pathArgument.ConstantValue
             : default;
         if (path is not { HasValue: true, Value: string folder })
         {
-            return FindingAt(call, Message("a folder"), DiagnosticSeverity.Info, "");
+            return CreateKeyStorageFinding(call, FormatMessage("a folder"), DiagnosticSeverity.Info, "");
         }
 
         return folder.StartsWith(@"\\", StringComparison.Ordinal)
             ? null
-            : FindingAt(call, Message("'" + folder + "'"), DiagnosticSeverity.Info, folder);
+            : CreateKeyStorageFinding(call, FormatMessage("'" + folder + "'"), DiagnosticSeverity.Info, folder);
 
-        static string Message(string where) =>
-            $"stores the keys in {where}. Replicas that do not share it reject each other's cookies. Mount it from a shared volume, or use a shared key store";
+        static string FormatMessage(string folderDescription) =>
+            $"stores the keys in {folderDescription}. Replicas that do not share it reject each other's cookies. Mount it from a shared volume, or use a shared key store";
     }
 
-    private RuleFinding FindingAt(
+    private RuleFinding CreateKeyStorageFinding(
         IOperation call,
         string message,
         DiagnosticSeverity severity,
         string folder = "~/.aspnet/DataProtection-Keys"
     )
     {
-        var method = TreeNames.NameOf((InvocationExpressionSyntax)call.Syntax)!;
-        return Finding(call.NameLocation(), Fix, method, message) with
+        var method = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
+        return CreateFinding(call.GetNameLocation(), FixText, method, message) with
         {
             Severity = severity,
 
             // Many applications add MVC views but render no forms.
-            Replicated = method is "AddMvc" or "AddControllersWithViews"
+            MultiReplicaImpact = method is "AddMvc" or "AddControllersWithViews"
                 ? null
                 : ("they reject each other's cookies and forms", folder),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
@@ -173,24 +182,35 @@ internal sealed class Spof4004() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if the call is the most specific cookie-issuing call, so the application is reported once.</summary>
-    private static bool IsFirst(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        Issuers
-            .Where(i => i.Name is not ("AddMvc" or "AddControllersWithViews") || !ServesProgramsOnly(context, cancellationToken))
+    private static bool IsPrimaryCookieIssuingCall(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        CookieIssuingMethods
+            .Where(i =>
+                i.Name is not ("AddMvc" or "AddControllersWithViews") || !IsApiOnlyApplication(context, cancellationToken)
+            )
             .SelectMany(i =>
                 CallSearch
-                    .CallsByName(i.Name, context, cancellationToken)
-                    .Where(c => c.TargetMethod.ContainingType?.Name == i.Type && !DevelopmentOnly.Covers(c))
+                    .FindCallsByName(i.Name, context, cancellationToken)
+                    .Where(c => c.TargetMethod.ContainingType?.Name == i.Type && !DevelopmentOnlyCode.IsDevelopmentOnly(c))
             )
             .FirstOrDefault()
             ?.Syntax == call.Syntax;
 
-    private static bool IsConfigured(FactContext context, CancellationToken cancellationToken) =>
-        HasRepository(context, cancellationToken)
-        || CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem", "UseEphemeralDataProtectionProvider")
-        || CallSearch.Says("ReadOnlyDataProtectionKeyDirectory", context, cancellationToken)
+    private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken) =>
+        HasKeyRepository(context, cancellationToken)
+        || CallSearch.ContainsAnyIdentifier(
+            context,
+            cancellationToken,
+            "PersistKeysToFileSystem",
+            "UseEphemeralDataProtectionProvider"
+        )
+        || CallSearch.ContainsWord("ReadOnlyDataProtectionKeyDirectory", context, cancellationToken)
         || context.Configuration.HasKey(k => k.EndsWith("ReadOnlyDataProtectionKeyDirectory", StringComparison.OrdinalIgnoreCase))
-        || HostSetup
-            .SetupInCompilation(context)
+        || HostSetupMethods
+            .Get(context)
             .MayConfigureElsewhere(
                 ["DataProtection"],
                 ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"],
@@ -198,39 +218,40 @@ internal sealed class Spof4004() : OperationRule(Rule)
             );
 
     /// <summary>Returns true if the code persists the keys somewhere, possibly in another branch.</summary>
-    private static bool HasOther(FactContext context, CancellationToken cancellationToken) =>
-        HasRepository(context, cancellationToken) || CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem");
+    private static bool HasPersistentKeyStorage(FactContext context, CancellationToken cancellationToken) =>
+        HasKeyRepository(context, cancellationToken)
+        || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "PersistKeysToFileSystem");
 
     /// <summary>Returns true if the code persists the keys to a repository other than the file system.</summary>
-    private static bool HasRepository(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.AnyName(
+    private static bool HasKeyRepository(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.HasCallWithName(
             n => n.StartsWith("PersistKeysTo", StringComparison.Ordinal) && n != "PersistKeysToFileSystem",
             context,
             cancellationToken
-        ) || CallSearch.Mentions(context, cancellationToken, "XmlRepository", "IXmlRepository");
+        ) || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "XmlRepository", "IXmlRepository");
 
     private static bool MayRunInProduction(IOperation call) =>
-        !DevelopmentOnly.Covers(call) && !RegistrationBranch.IsOutsideOfProduction(call.Syntax);
+        !DevelopmentOnlyCode.IsDevelopmentOnly(call) && !RegistrationConditions.IsInNonProductionBranch(call.Syntax);
 
     /// <summary>Returns true if the project declares controllers and none of its code renders a page or a form.</summary>
-    private static bool ServesProgramsOnly(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.Mentions(context, cancellationToken, "ApiController", "ControllerBase", "Controller")
-        && !CallSearch.Mentions(context, cancellationToken, Pages);
+    private static bool IsApiOnlyApplication(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.ContainsAnyIdentifier(context, cancellationToken, "ApiController", "ControllerBase", "Controller")
+        && !CallSearch.ContainsAnyIdentifier(context, cancellationToken, PageOrFormIndicatorNames);
 
     /// <summary>Reports a per-instance token key. A conditional call is informational, as it may not run in production.</summary>
-    private RuleFinding OfTokenKeys(IOperation call)
+    private RuleFinding CreateTokenKeyFinding(IOperation call)
     {
-        var isCertain = !RegistrationBranch.IsConditional(call.Syntax);
-        var finding = FindingAt(
+        var isUnconditional = !RegistrationConditions.IsConditional(call.Syntax);
+        var finding = CreateKeyStorageFinding(
             call,
             "creates a token key per instance. Other replicas reject its tokens, and replacing it signs users out. Give all replicas the same certificate",
-            isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info
+            isUnconditional ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info
         );
         return finding with
         {
             Fix =
                 "Give all replicas the same certificate. Use 'AddSigningCredential', 'AddSigningCertificate' or 'AddEncryptionCertificate'.",
-            Replicated = null,
+            MultiReplicaImpact = null,
         };
     }
 }

@@ -6,12 +6,12 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4005() : OperationRule(Rule)
 {
-    private const string HubFix =
+    private const string HubFixText =
         "Add a backplane. After 'AddSignalR', call 'AddStackExchangeRedis' (package Microsoft.AspNetCore.SignalR.StackExchangeRedis) or 'AddAzureSignalR' (package Microsoft.Azure.SignalR).";
-    private const string CircuitFix =
+    private const string BlazorCircuitFixText =
         "Enable sticky sessions in the load balancer, or call 'AddAzureSignalR' (package Microsoft.Azure.SignalR). Store important state outside the circuit.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4005",
         DiagnosticSeverity.Warning,
         "SignalR has no backplane",
@@ -20,7 +20,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
     );
 
     /// <summary>The SignalR builder methods that configure protocols or options and do not add a backplane.</summary>
-    private static readonly HashSet<string> Harmless = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> NonBackplaneMethodNames = new(StringComparer.Ordinal)
     {
         "AddJsonProtocol",
         "AddMessagePackProtocol",
@@ -31,9 +31,10 @@ internal sealed class Spof4005() : OperationRule(Rule)
         "AddSignalRCore",
     };
 
-    public override IReadOnlyList<string> Calls => ["AddSignalR", "AddServerSideBlazor", "AddInteractiveServerComponents"];
+    public override IReadOnlyList<string> CalledMethodNames =>
+        ["AddSignalR", "AddServerSideBlazor", "AddInteractiveServerComponents"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type } method } call
@@ -43,7 +44,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
                     or "ComponentServiceCollectionExtensions"
                     or "ServerRazorComponentsBuilderExtensions"
                 )
-            || DevelopmentOnly.Covers(operation)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || HasBackplane(context, cancellationToken)
         )
         {
@@ -51,21 +52,22 @@ internal sealed class Spof4005() : OperationRule(Rule)
         }
 
         var isHub = method.Name == "AddSignalR";
-        if (isHub && HubsAnswerCallersOnly(context, cancellationToken))
+        if (isHub && AreHubMessagesSentToCallerOnly(context, cancellationToken))
         {
             return null;
         }
 
-        var fix = isHub ? HubFix : CircuitFix;
+        var fix = isHub ? HubFixText : BlazorCircuitFixText;
         var problem = isHub
             ? "has no backplane. Clients on other replicas miss messages. Add AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
             : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere";
-        var finding = Finding(call.NameLocation(), fix, method.Name, problem).With("dependencyKind", "inProcessState");
-        return isHub ? finding.WithSeveralInstances("clients miss messages") : finding.AsInfo();
+        var finding = CreateFinding(call.GetNameLocation(), fix, method.Name, problem)
+            .WithProperty("dependencyKind", "inProcessState");
+        return isHub ? finding.WithMultiReplicaImpact("clients miss messages") : finding.WithInfoSeverity();
     }
 
     private static bool HasBackplane(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.Mentions(
+        CallSearch.ContainsAnyIdentifier(
             context,
             cancellationToken,
             "AddStackExchangeRedis",
@@ -73,39 +75,40 @@ internal sealed class Spof4005() : OperationRule(Rule)
             "AddNamedAzureSignalR",
             "HubLifetimeManager"
         )
-        || HostSetup
-            .SetupInCompilation(context)
-            .Methods(cancellationToken)
+        || HostSetupMethods
+            .Get(context)
+            .GetMethods(cancellationToken)
             .Any(m =>
-                ((m.Extended() ?? m.Parameters.FirstOrDefault())?.Type.Name ?? m.ContainingType.Name)
+                ((m.GetReceiverParameter() ?? m.Parameters.FirstOrDefault())?.Type.Name ?? m.ContainingType.Name)
                     is "ISignalRServerBuilder"
                         or "ISignalRBuilder"
-                && !Harmless.Contains(m.Name)
+                && !NonBackplaneMethodNames.Contains(m.Name)
             )
-        || HostSetup
-            .SetupInCompilation(context)
+        || HostSetupMethods
+            .Get(context)
             .MayConfigureElsewhere(
                 ["SignalR.StackExchangeRedis", "Azure.SignalR", "SignalR.Redis", "SignalR.Orleans", "SignalR.SqlServer"],
                 ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"],
                 cancellationToken
             )
-        || context.Compilation.SyntaxTrees.Any(t => HasUnknownExtension(t, context, cancellationToken));
+        || context.Compilation.SyntaxTrees.Any(t => HasUnresolvedBuilderExtension(t, context, cancellationToken));
 
     /// <summary>Returns true if the file calls an unresolved method on the SignalR builder, such as an older backplane.</summary>
-    private static bool HasUnknownExtension(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
+    private static bool HasUnresolvedBuilderExtension(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
     {
-        var names = TreeNames.NamesInFile(tree, cancellationToken);
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
         return (
-                names.Calls("AddSignalR").Count > 0
-                || TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("ISignalRServerBuilder")
+                names.GetCalls("AddSignalR").Count > 0
+                || FileWordFilter.Get(tree, cancellationToken).MayMention("ISignalRServerBuilder")
             )
             && names
-                .CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal) && !Harmless.Contains(n))
-                .SelectMany(names.Calls)
+                .CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal) && !NonBackplaneMethodNames.Contains(n))
+                .SelectMany(names.GetCalls)
                 .Any(c =>
-                    NameMatch.Receiver(c) is { } on
-                    && context.Model(tree).GetTypeInfo(on, cancellationToken).Type?.Name == "ISignalRServerBuilder"
-                    && UnboundCalls.IsUnbound(c, context.Model(tree), cancellationToken)
+                    UnboundNameMatcher.GetReceiverExpression(c) is { } receiver
+                    && context.GetSemanticModel(tree).GetTypeInfo(receiver, cancellationToken).Type?.Name
+                        == "ISignalRServerBuilder"
+                    && UnboundCalls.IsUnbound(c, context.GetSemanticModel(tree), cancellationToken)
                 );
     }
 
@@ -113,21 +116,21 @@ internal sealed class Spof4005() : OperationRule(Rule)
     /// Returns true if the declared hubs send only to the caller and no code sends from outside a hub, so that no message has to
     /// reach another replica.
     /// </summary>
-    private static bool HubsAnswerCallersOnly(FactContext context, CancellationToken cancellationToken)
+    private static bool AreHubMessagesSentToCallerOnly(FactContext context, CancellationToken cancellationToken)
     {
         var hasHub = false;
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             if (
-                NameMentions.MentionsOfName("IHubContext", tree, cancellationToken).Any()
-                || NameMentions.MentionsOfName("Clients", tree, cancellationToken).Any(IsWide)
+                IdentifierSearch.FindIdentifiers("IHubContext", tree, cancellationToken).Any()
+                || IdentifierSearch.FindIdentifiers("Clients", tree, cancellationToken).Any(MayTargetOtherClients)
             )
             {
                 return false;
             }
 
-            hasHub |= NameMentions
-                .MentionsOfName("Hub", tree, cancellationToken)
+            hasHub |= IdentifierSearch
+                .FindIdentifiers("Hub", tree, cancellationToken)
                 .Any(m => m.Parent is BaseTypeSyntax or QualifiedNameSyntax { Parent: BaseTypeSyntax });
         }
 
@@ -137,6 +140,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
     /// <summary>
     /// Returns true for any use of <c>Clients</c> other than <c>Clients.Caller</c>, such as <c>Clients.All</c>.
     /// </summary>
-    private static bool IsWide(SimpleNameSyntax clients) =>
-        TreeNames.Qualified(clients).Parent is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Caller" };
+    private static bool MayTargetOtherClients(SimpleNameSyntax clients) =>
+        SyntaxNameIndex.GetMemberAccessOrSelf(clients).Parent
+            is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Caller" };
 }

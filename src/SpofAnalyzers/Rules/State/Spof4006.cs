@@ -6,13 +6,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4006() : OperationRule(Rule)
 {
-    private const string HangfireFix =
+    private const string HangfireFixText =
         "Use persistent Hangfire storage. Choose SQL Server (package Hangfire.SqlServer), PostgreSQL (package Hangfire.PostgreSql) or Redis.";
-    private const string CoravelFix =
+    private const string CoravelFixText =
         "Make each job take a lock in a shared store. 'PreventOverlapping' works only within one process.";
-    private const string QuartzFix = "Call 'UsePersistentStore' with 'UseClustering'.";
+    private const string QuartzFixText = "Call 'UsePersistentStore' with 'UseClustering'.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4006",
         DiagnosticSeverity.Warning,
         "Jobs or schedules are stored in memory",
@@ -21,66 +21,87 @@ internal sealed class Spof4006() : OperationRule(Rule)
     );
 
     /// <summary>The words that identify a job that only refreshes cached data, for which a missed run is harmless.</summary>
-    private static readonly string[] Refreshing = ["Cache", "Refresh", "Warmup", "WarmUp", "Reload"];
+    private static readonly string[] CacheRefreshJobWords = ["Cache", "Refresh", "Warmup", "WarmUp", "Reload"];
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         ["UseInMemoryStorage", "UseMemoryStorage", "UseInMemoryStore", "AddQuartz", "UseScheduler"];
 
-    public override IReadOnlyList<string> Creations => ["InMemoryStorage", "MemoryStorage"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["InMemoryStorage", "MemoryStorage"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         var finding = operation switch
         {
-            IObjectCreationOperation creation when creation.Type.IsInNamespace("Hangfire") => Hangfire(
+            IObjectCreationOperation creation when creation.Type.IsInNamespace("Hangfire") => AnalyzeHangfireMemoryStorage(
                 creation,
                 creation.Type!.Name,
                 context,
                 cancellationToken
             ),
             IInvocationOperation { TargetMethod: { Name: "AddQuartz", ContainingType: var type } } call
-                when type.IsInNamespace("Quartz") || IsForServices(call) => Quartz(call, context, cancellationToken),
+                when type.IsInNamespace("Quartz") || IsDeclaredInQuartzAssembly(call) => AnalyzeQuartzDefaultStore(
+                call,
+                context,
+                cancellationToken
+            ),
             IInvocationOperation { TargetMethod: { Name: "UseInMemoryStore", ContainingType: var type } } call
-                when type.IsInNamespace("Quartz") => Store(call, context, cancellationToken),
+                when type.IsInNamespace("Quartz") => AnalyzeQuartzInMemoryStore(call, context, cancellationToken),
             IInvocationOperation
             {
                 TargetMethod: { Name: "UseInMemoryStorage" or "UseMemoryStorage", ContainingType: var type }
-            } call when type.IsInNamespace("Hangfire") => Hangfire(call, call.TargetMethod.Name, context, cancellationToken),
-            IInvocationOperation { TargetMethod: { Name: "UseScheduler", ContainingType: var type } } call
-                when type.IsInNamespace("Coravel") && !RefreshesOnly(context, cancellationToken) => FindingAt(
+            } call when type.IsInNamespace("Hangfire") => AnalyzeHangfireMemoryStorage(
                 call,
-                CoravelFix,
-                "Coravel",
-                "UseScheduler",
-                "Runs are missed during downtime, and every replica runs every schedule. Take a lock in a shared store"
-            ) with
-            {
-                Severity = DiagnosticSeverity.Info,
-            },
+                call.TargetMethod.Name,
+                context,
+                cancellationToken
+            ),
+            IInvocationOperation { TargetMethod: { Name: "UseScheduler", ContainingType: var type } } call
+                when type.IsInNamespace("Coravel") && !HasOnlyCacheRefreshJobs(context, cancellationToken) =>
+                CreateSchedulerFinding(
+                    call,
+                    CoravelFixText,
+                    "Coravel",
+                    "UseScheduler",
+                    "Runs are missed during downtime, and every replica runs every schedule. Take a lock in a shared store"
+                ) with
+                {
+                    Severity = DiagnosticSeverity.Info,
+                },
             _ => null,
         };
-        return finding is null || DevelopmentOnly.Covers(operation) || RegistrationBranch.AsksForMemory(operation.Syntax)
+        return
+            finding is null
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax)
             ? null
             : finding;
     }
 
     /// <summary>Reports in-memory Hangfire storage, unless a condition chooses between it and another storage.</summary>
-    private RuleFinding? Hangfire(IOperation at, string marker, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeHangfireMemoryStorage(
+        IOperation operation,
+        string apiName,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (RegistrationBranch.IsConditional(at.Syntax) && CallSearch.AnyName(IsOtherStorage, context, cancellationToken))
+        if (
+            RegistrationConditions.IsConditional(operation.Syntax)
+            && CallSearch.HasCallWithName(IsPersistentStorageMethodName, context, cancellationToken)
+        )
         {
             return null;
         }
 
-        return FindingAt(
-            at,
-            HangfireFix,
+        return CreateSchedulerFinding(
+            operation,
+            HangfireFixText,
             "Hangfire",
-            marker,
+            apiName,
             "Enqueued and scheduled jobs are lost on restart. Use persistent storage (for example, package Hangfire.SqlServer)"
         ) with
         {
-            Severity = OnlyRecurs(context, cancellationToken) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
+            Severity = HasOnlyRecurringJobs(context, cancellationToken) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
         };
     }
 
@@ -88,9 +109,9 @@ internal sealed class Spof4006() : OperationRule(Rule)
     /// Returns true if the project uses only recurring jobs. They are registered again at every start, so only runs that were due
     /// during the downtime are lost.
     /// </summary>
-    private static bool OnlyRecurs(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.Mentions(context, cancellationToken, "RecurringJob", "IRecurringJobManager")
-        && !CallSearch.Mentions(
+    private static bool HasOnlyRecurringJobs(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.ContainsAnyIdentifier(context, cancellationToken, "RecurringJob", "IRecurringJobManager")
+        && !CallSearch.ContainsAnyIdentifier(
             context,
             cancellationToken,
             "BackgroundJob",
@@ -100,12 +121,17 @@ internal sealed class Spof4006() : OperationRule(Rule)
             "Schedule"
         );
 
-    private RuleFinding? Store(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        RegistrationBranch.IsConditional(call.Syntax) && CallSearch.Mentions(context, cancellationToken, "UsePersistentStore")
+    private RuleFinding? AnalyzeQuartzInMemoryStore(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        RegistrationConditions.IsConditional(call.Syntax)
+        && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UsePersistentStore")
             ? null
-            : FindingAt(
+            : CreateSchedulerFinding(
                 call,
-                QuartzFix,
+                QuartzFixText,
                 "Quartz",
                 "UseInMemoryStore",
                 "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
@@ -114,9 +140,13 @@ internal sealed class Spof4006() : OperationRule(Rule)
     /// <summary>
     /// Reports <c>AddQuartz</c> if neither code nor configuration selects a job store. The default is in memory.
     /// </summary>
-    private RuleFinding? Quartz(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Arguments.Argument("properties") is not null
-        || CallSearch.Mentions(
+    private RuleFinding? AnalyzeQuartzDefaultStore(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        call.Arguments.FindArgument("properties") is not null
+        || CallSearch.ContainsAnyIdentifier(
             context,
             cancellationToken,
             "UsePersistentStore",
@@ -125,16 +155,16 @@ internal sealed class Spof4006() : OperationRule(Rule)
             "JobStoreTX",
             "JobStoreType"
         )
-        || CallSearch.Says("jobStore", context, cancellationToken)
+        || CallSearch.ContainsWord("jobStore", context, cancellationToken)
         || context.Configuration.HasKey(k => k.IndexOf("jobStore", StringComparison.OrdinalIgnoreCase) >= 0)
-        || HostSetup
-            .SetupInCompilation(context)
+        || HostSetupMethods
+            .Get(context)
             .MayConfigureElsewhere(["Quartz"], ["UsePersistentStore", "QuartzOptions"], cancellationToken)
-        || RefreshesOnly(context, cancellationToken)
+        || HasOnlyCacheRefreshJobs(context, cancellationToken)
             ? null
-            : FindingAt(
+            : CreateSchedulerFinding(
                 call,
-                QuartzFix,
+                QuartzFixText,
                 "Quartz",
                 "AddQuartz",
                 "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
@@ -143,27 +173,33 @@ internal sealed class Spof4006() : OperationRule(Rule)
                 Severity = DiagnosticSeverity.Info,
             };
 
-    private RuleFinding FindingAt(IOperation at, string fix, string product, string marker, string loss) =>
-        Finding(at.NameLocation(), fix, product, marker, loss)
-            .With("dependencyKind", "inProcessState")
-            .WithSeveralInstances("each runs every recurring job");
+    private RuleFinding CreateSchedulerFinding(
+        IOperation operation,
+        string fix,
+        string product,
+        string apiName,
+        string consequence
+    ) =>
+        CreateFinding(operation.GetNameLocation(), fix, product, apiName, consequence)
+            .WithProperty("dependencyKind", "inProcessState")
+            .WithMultiReplicaImpact("each runs every recurring job");
 
-    private static bool IsOtherStorage(string name) =>
+    private static bool IsPersistentStorageMethodName(string name) =>
         name.StartsWith("Use", StringComparison.Ordinal)
         && name.EndsWith("Storage", StringComparison.Ordinal)
         && name is not ("UseInMemoryStorage" or "UseMemoryStorage");
 
-    private static bool IsForServices(IInvocationOperation call) =>
+    private static bool IsDeclaredInQuartzAssembly(IInvocationOperation call) =>
         call.TargetMethod.ContainingAssembly?.Name.StartsWith("Quartz", StringComparison.Ordinal) == true;
 
     /// <summary>Returns true if there is at least one job and the name of every job indicates a cache refresh.</summary>
-    private static bool RefreshesOnly(FactContext context, CancellationToken cancellationToken)
+    private static bool HasOnlyCacheRefreshJobs(FactContext context, CancellationToken cancellationToken)
     {
         var jobs = new[] { "AddJob", "ScheduleJob", "Schedule" }
-            .SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))
+            .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
             .SelectMany(c => c.TargetMethod.TypeArguments)
             .Select(t => t.Name)
             .ToArray();
-        return jobs.Length > 0 && jobs.All(j => Refreshing.Any(w => j.IndexOf(w, StringComparison.Ordinal) >= 0));
+        return jobs.Length > 0 && jobs.All(j => CacheRefreshJobWords.Any(w => j.IndexOf(w, StringComparison.Ordinal) >= 0));
     }
 }

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4007() : OperationRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4007",
         DiagnosticSeverity.Warning,
         "Cluster runs in development mode",
@@ -14,30 +14,32 @@ internal sealed class Spof4007() : OperationRule(Rule)
         "Development clustering, in-memory storage, in-memory reminders and a single seed node each make a cluster depend on one process."
     );
 
-    public override IReadOnlyList<string> Calls => [.. Spof4007Marks.Names];
+    public override IReadOnlyList<string> CalledMethodNames => [.. OrleansDevelopmentProviders.MethodNames];
 
-    public override IReadOnlyList<string> Assignments => ["SeedNodes"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["SeedNodes"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
-            ISimpleAssignmentOperation assignment => Seeds(assignment, context, cancellationToken),
-            IInvocationOperation { TargetMethod.ContainingType: var type } call when type.IsInNamespace("Orleans") => Orleans(
-                call,
-                context,
-                cancellationToken
-            ),
-            IInvocationOperation { TargetMethod.ContainingType: var type } call when type.IsInNamespace("Aspire") => Aspire(call),
+            ISimpleAssignmentOperation assignment => AnalyzeAkkaSeedNodes(assignment, context, cancellationToken),
+            IInvocationOperation { TargetMethod.ContainingType: var type } call when type.IsInNamespace("Orleans") =>
+                AnalyzeOrleansCall(call, context, cancellationToken),
+            IInvocationOperation { TargetMethod.ContainingType: var type } call when type.IsInNamespace("Aspire") =>
+                AnalyzeAspireCall(call),
             _ => null,
         };
 
-    private RuleFinding? Orleans(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeOrleansCall(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            Spof4007Marks.MarkOfMethod(call.TargetMethod.Name) is not { } mark
-            || (call.TargetMethod.Name == "UseStaticClustering" && !IsOneEndpoint(call))
-            || DevelopmentOnly.Covers(call)
-            || RegistrationBranch.AsksForMemory(call.Syntax)
+            OrleansDevelopmentProviders.FindByMethodName(call.TargetMethod.Name) is not { } provider
+            || (call.TargetMethod.Name == "UseStaticClustering" && !HasSingleEndpointArgument(call))
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
+            || RegistrationConditions.IsGuardedByInMemoryOption(call.Syntax)
         )
         {
             return null;
@@ -45,38 +47,42 @@ internal sealed class Spof4007() : OperationRule(Rule)
 
         // The last registration wins, so any other provider may replace this one. Grain storage and stream providers coexist
         // under different names.
-        var isReplaced = mark.IsNamed
+        var isReplaced = provider.IsRegisteredByName
             ? (
-                RegistrationBranch.IsConditional(call.Syntax)
-                && CallSearch.AnyName(mark.IsAlternative, context, cancellationToken)
-            ) || Spof4007Marks.IsRegisteredAgain(call, mark, context, cancellationToken)
-            : CallSearch.AnyName(mark.IsAlternative, context, cancellationToken);
-        return isReplaced ? null : FindingAt(call, mark);
+                RegistrationConditions.IsConditional(call.Syntax)
+                && CallSearch.HasCallWithName(provider.IsProductionMethodName, context, cancellationToken)
+            ) || OrleansDevelopmentProviders.MayBeReplacedByProductionProvider(call, provider, context, cancellationToken)
+            : CallSearch.HasCallWithName(provider.IsProductionMethodName, context, cancellationToken);
+        return isReplaced ? null : CreateProviderFinding(call, provider);
     }
 
     /// <summary>Reports unconditional calls only. In an AppHost, a condition separates local runs from publishing.</summary>
-    private RuleFinding? Aspire(IInvocationOperation call) =>
-        Spof4007Marks.MarkOfMethod(call.TargetMethod.Name) is { } mark
-        && !RegistrationBranch.IsConditional(call.Syntax)
-        && !DevelopmentOnly.Covers(call)
-            ? FindingAt(call, mark)
+    private RuleFinding? AnalyzeAspireCall(IInvocationOperation call) =>
+        OrleansDevelopmentProviders.FindByMethodName(call.TargetMethod.Name) is { } provider
+        && !RegistrationConditions.IsConditional(call.Syntax)
+        && !DevelopmentOnlyCode.IsDevelopmentOnly(call)
+            ? CreateProviderFinding(call, provider)
             : null;
 
     /// <summary>Reports an Akka.NET seed node list that has one entry.</summary>
-    private RuleFinding? Seeds(ISimpleAssignmentOperation assignment, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeAkkaSeedNodes(
+        ISimpleAssignmentOperation assignment,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (
             assignment is not { Target: IPropertyReferenceOperation { Property.ContainingType: { Name: "ClusterOptions" } type } }
             || !type.IsInNamespace("Akka")
-            || !IsOne(assignment.Value.Core())
-            || DevelopmentOnly.Covers(assignment)
-            || CallSearch.Mentions(context, cancellationToken, "WithClusterBootstrap", "WithAkkaManagement")
+            || !IsSingleElementCollection(assignment.Value.UnwrapConversionsAndAwaits())
+            || DevelopmentOnlyCode.IsDevelopmentOnly(assignment)
+            || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "WithClusterBootstrap", "WithAkkaManagement")
         )
         {
             return null;
         }
 
-        return Finding(
+        return CreateFinding(
             assignment.Value.Syntax.GetLocation(),
             "List several seed nodes, or discover them with Cluster Bootstrap (package Akka.Management).",
             "SeedNodes",
@@ -84,22 +90,24 @@ internal sealed class Spof4007() : OperationRule(Rule)
         );
     }
 
-    private RuleFinding FindingAt(IInvocationOperation call, Spof4007Mark mark) =>
-        Finding(call.NameLocation(), mark.Fix, call.TargetMethod.Name, mark.Loss) with
+    private RuleFinding CreateProviderFinding(IInvocationOperation call, OrleansDevelopmentProvider provider) =>
+        CreateFinding(call.GetNameLocation(), provider.FixText, call.TargetMethod.Name, provider.ConsequenceText) with
         {
             Severity =
-                mark.IsNamed
-                && Spof4007Marks.NameOf(call) is { } name
+                provider.IsRegisteredByName
+                && OrleansDevelopmentProviders.GetProviderName(call) is { } name
                 && name.IndexOf("cache", StringComparison.OrdinalIgnoreCase) >= 0
                     ? DiagnosticSeverity.Info
                     : DiagnosticSeverity.Warning,
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "cluster"),
         };
 
-    private static bool IsOneEndpoint(IInvocationOperation call) =>
-        call.Arguments.Any(a => a.Parameter?.Type is IArrayTypeSymbol && IsOne(a.Value.Core()));
+    private static bool HasSingleEndpointArgument(IInvocationOperation call) =>
+        call.Arguments.Any(a =>
+            a.Parameter?.Type is IArrayTypeSymbol && IsSingleElementCollection(a.Value.UnwrapConversionsAndAwaits())
+        );
 
-    private static bool IsOne(IOperation value) =>
+    private static bool IsSingleElementCollection(IOperation value) =>
         value switch
         {
             IArrayCreationOperation { Initializer.ElementValues.Length: 1 } => true,

@@ -8,9 +8,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4008() : OperationRule(Rule)
 {
-    private const string Fix = "Store sagas and outbox messages in the service's database.";
+    private const string FixText = "Store sagas and outbox messages in the service's database.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4008",
         DiagnosticSeverity.Warning,
         "Saga or outbox state is stored in memory",
@@ -18,7 +18,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
         "Sagas and outboxes exist to survive a process failure. They cannot do that if their state is in process memory."
     );
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         [
             "InMemoryRepository",
             "SetInMemorySagaRepositoryProvider",
@@ -28,12 +28,16 @@ internal sealed class Spof4008() : OperationRule(Rule)
             .. ServiceRegistrations.SingletonMethods,
         ];
 
-    public override IReadOnlyList<string> Creations => ["InMemorySagaRepository"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["InMemorySagaRepository"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
-            IObjectCreationOperation creation when creation.Type.IsInNamespace("MassTransit") => Library(
+            IObjectCreationOperation creation when creation.Type.IsInNamespace("MassTransit") => AnalyzeLibraryStore(
                 creation,
                 "InMemorySagaRepository",
                 "saga state",
@@ -41,7 +45,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
                 context,
                 cancellationToken
             ),
-            IInvocationOperation { TargetMethod: { ContainingType: { } type } method } call => OfCall(
+            IInvocationOperation { TargetMethod: { ContainingType: { } type } method } call => AnalyzeRegistrationCall(
                 call,
                 method,
                 type,
@@ -51,7 +55,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
             _ => null,
         };
 
-    private RuleFinding? OfCall(
+    private RuleFinding? AnalyzeRegistrationCall(
         IInvocationOperation call,
         IMethodSymbol method,
         INamedTypeSymbol type,
@@ -62,21 +66,39 @@ internal sealed class Spof4008() : OperationRule(Rule)
         switch (method.Name)
         {
             case "InMemoryRepository" when type.IsInNamespace("MassTransit"):
-                return Library(call, method.Name, "saga state", IsRepository, context, cancellationToken);
+                return AnalyzeLibraryStore(
+                    call,
+                    method.Name,
+                    "saga state",
+                    IsPersistentSagaRepositoryMethodName,
+                    context,
+                    cancellationToken
+                );
 
             // The provider is only a default, so it has no effect if a saga has its own repository or if there is no saga.
             case "SetInMemorySagaRepositoryProvider" when type.IsInNamespace("MassTransit"):
                 return
-                    CallSearch.AnyName(IsRepository, context, cancellationToken)
-                    || !CallSearch.AnyName(n => n.StartsWith("AddSaga", StringComparison.Ordinal), context, cancellationToken)
+                    CallSearch.HasCallWithName(IsPersistentSagaRepositoryMethodName, context, cancellationToken)
+                    || !CallSearch.HasCallWithName(
+                        n => n.StartsWith("AddSaga", StringComparison.Ordinal),
+                        context,
+                        cancellationToken
+                    )
                     ? null
-                    : Library(call, method.Name, "saga state", null, context, cancellationToken);
+                    : AnalyzeLibraryStore(call, method.Name, "saga state", null, context, cancellationToken);
             case "AddInMemoryInboxOutbox" when type.IsInNamespace("MassTransit"):
-                return Library(call, method.Name, "the inbox and outbox", IsOutbox, context, cancellationToken);
+                return AnalyzeLibraryStore(
+                    call,
+                    method.Name,
+                    "the inbox and outbox",
+                    IsPersistentOutboxMethodName,
+                    context,
+                    cancellationToken
+                );
             case "UsePersistence"
                 when type.IsInNamespace("NServiceBus")
                     && method.TypeArguments.FirstOrDefault()?.Name is "NonDurablePersistence" or "InMemoryPersistence":
-                return Library(
+                return AnalyzeLibraryStore(
                     call,
                     method.TypeArguments[0].Name,
                     "sagas, outbox and timeouts",
@@ -85,49 +107,63 @@ internal sealed class Spof4008() : OperationRule(Rule)
                     cancellationToken
                 );
             case "UseInMemoryStorage"
-                when type.ContainingAssembly.Name.StartsWith("DotNetCore.CAP", StringComparison.Ordinal) || IsCap(method):
-                return Library(call, method.Name, "published and received messages", IsStorage, context, cancellationToken);
+                when type.ContainingAssembly.Name.StartsWith("DotNetCore.CAP", StringComparison.Ordinal)
+                    || ExtendsCapOptions(method):
+                return AnalyzeLibraryStore(
+                    call,
+                    method.Name,
+                    "published and received messages",
+                    IsPersistentCapStorageMethodName,
+                    context,
+                    cancellationToken
+                );
             default:
-                return ServiceRegistrations.IsSingleton(call) ? OwnStore(call, context, cancellationToken) : null;
+                return ServiceRegistrations.IsSingleton(call)
+                    ? AnalyzeCustomStoreRegistration(call, context, cancellationToken)
+                    : null;
         }
     }
 
     /// <summary>Reports the in-memory store of a messaging library, unless it is meant for development or is optional.</summary>
-    /// <param name="at">The call or object creation that selects the in-memory store.</param>
-    /// <param name="marker">The name of the API, for the message.</param>
-    /// <param name="what">A description of the data that is kept in memory.</param>
-    /// <param name="isAlternative">Returns true for the name of a method that selects a persistent store. Can be null.</param>
+    /// <param name="operation">The call or object creation that selects the in-memory store.</param>
+    /// <param name="apiName">The name of the API, for the message.</param>
+    /// <param name="contents">A description of the data that is kept in memory.</param>
+    /// <param name="isAlternativeMethodName">Returns true for the name of a method that selects a persistent store. Can be null.</param>
     /// <param name="context">The analysis context of the compilation.</param>
     /// <param name="cancellationToken">Cancels the search for other calls.</param>
-    private RuleFinding? Library(
-        IOperation at,
-        string marker,
-        string what,
-        Func<string, bool>? isAlternative,
+    private RuleFinding? AnalyzeLibraryStore(
+        IOperation operation,
+        string apiName,
+        string contents,
+        Func<string, bool>? isAlternativeMethodName,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        DevelopmentOnly.Covers(at)
-        || RegistrationBranch.AsksForMemory(at.Syntax)
-        || CallSearch.Mentions(context, cancellationToken, "AddMassTransitTestHarness")
+        DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+        || RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax)
+        || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddMassTransitTestHarness")
         || (
-            isAlternative is not null
-            && RegistrationBranch.IsConditional(at.Syntax)
-            && Count(isAlternative, at, context, cancellationToken) > 0
+            isAlternativeMethodName is not null
+            && RegistrationConditions.IsConditional(operation.Syntax)
+            && CountAlternativeCalls(isAlternativeMethodName, operation, context, cancellationToken) > 0
         )
             ? null
-            : FindingAt(at, marker, what);
+            : CreateStoreFinding(operation, apiName, contents);
 
-    private RuleFinding FindingAt(IOperation at, string marker, string what) =>
-        Finding(at.NameLocation(), Fix, marker, what).With("dependencyKind", "inProcessState");
+    private RuleFinding CreateStoreFinding(IOperation operation, string apiName, string contents) =>
+        CreateFinding(operation.GetNameLocation(), FixText, apiName, contents).WithProperty("dependencyKind", "inProcessState");
 
     /// <summary>Reports a custom singleton that implements a saga or outbox interface and keeps its data in memory.</summary>
-    private RuleFinding? OwnStore(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeCustomStoreRegistration(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (
-            !call.TargetMethod.TypeArguments.Any(IsContract)
+            !call.TargetMethod.TypeArguments.Any(IsSagaOrOutboxInterface)
             && !call.Arguments.Any(a =>
-                a.Value.Unwrapped() is ITypeOfOperation { TypeOperand: var operand } && IsContract(operand)
+                a.Value.UnwrapConversions() is ITypeOfOperation { TypeOperand: var operand } && IsSagaOrOutboxInterface(operand)
             )
         )
         {
@@ -136,27 +172,28 @@ internal sealed class Spof4008() : OperationRule(Rule)
 
         var root = call.Syntax.SyntaxTree.GetRoot(cancellationToken);
         if (
-            ServiceRegistrations.Read(root, call.NameLocation().SourceSpan.Start, context, cancellationToken)
+            ServiceRegistrations.ReadRegistration(root, call.GetNameLocation().SourceSpan.Start, context, cancellationToken)
             is not { Implementation: var store }
         )
         {
             return null;
         }
 
-        var index = StateIndex.StateInCompilation(context);
+        var index = StateIndex.GetOrCreate(context);
         if (
-            index.SingletonForms(store, cancellationToken).Count == 0
-            || StateFacts.OfType(store, index, cancellationToken).FirstOrDefault(f => f.IsMessagingPersistence) is not { } fact
+            index.GetSingletonTypes(store, cancellationToken).Count == 0
+            || StateFactExtractor.ExtractFromType(store, index, cancellationToken).FirstOrDefault(f => f.IsMessagingPersistence)
+                is not { } fact
         )
         {
             return null;
         }
 
-        var finding = FindingAt(call, store.Name, fact.Element + " (" + fact.Description + ")");
+        var finding = CreateStoreFinding(call, store.Name, fact.ElementDescription + " (" + fact.Description + ")");
         return finding with { AdditionalLocations = ImmutableArray.Create(fact.Location) };
     }
 
-    private static bool IsContract(ITypeSymbol type) =>
+    private static bool IsSagaOrOutboxInterface(ITypeSymbol type) =>
         type.TypeKind == TypeKind.Interface
         && (
             type.Name.IndexOf("Outbox", StringComparison.Ordinal) >= 0
@@ -164,22 +201,24 @@ internal sealed class Spof4008() : OperationRule(Rule)
             || type.Name.IndexOf("MessagePersistence", StringComparison.Ordinal) >= 0
         );
 
-    private static int Count(
-        Func<string, bool> isAlternative,
-        IOperation at,
+    private static int CountAlternativeCalls(
+        Func<string, bool> isAlternativeMethodName,
+        IOperation excludedCall,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
         context.Compilation.SyntaxTrees.Sum(t =>
         {
-            var names = TreeNames.NamesInFile(t, cancellationToken);
-            return names.CallNames.Where(isAlternative).Sum(n => names.Calls(n).Count(c => c != at.Syntax));
+            var names = SyntaxNameIndex.Get(t, cancellationToken);
+            return names
+                .CallNames.Where(isAlternativeMethodName)
+                .Sum(n => names.GetCalls(n).Count(c => c != excludedCall.Syntax));
         });
 
-    private static bool IsCap(IMethodSymbol method) =>
+    private static bool ExtendsCapOptions(IMethodSymbol method) =>
         (method.ReducedFrom ?? method).Parameters.FirstOrDefault()?.Type.Name == "CapOptions";
 
-    private static bool IsRepository(string name) =>
+    private static bool IsPersistentSagaRepositoryMethodName(string name) =>
         name.IndexOf("InMemory", StringComparison.Ordinal) < 0
         && !name.StartsWith("Get", StringComparison.Ordinal)
         && !name.StartsWith("Add", StringComparison.Ordinal)
@@ -188,10 +227,10 @@ internal sealed class Spof4008() : OperationRule(Rule)
             || name.EndsWith("SagaRepositoryProvider", StringComparison.Ordinal)
         );
 
-    private static bool IsOutbox(string name) =>
+    private static bool IsPersistentOutboxMethodName(string name) =>
         name.EndsWith("Outbox", StringComparison.Ordinal) && name.IndexOf("InMemory", StringComparison.Ordinal) < 0;
 
-    private static bool IsStorage(string name) =>
+    private static bool IsPersistentCapStorageMethodName(string name) =>
         name
             is "UsePostgreSql"
                 or "UseSqlServer"

@@ -8,10 +8,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4009() : TypeRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Let only one replica run the job at a time. Use a lease or lock in the shared store, SKIP LOCKED, a Quartz cluster or Hangfire.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4009",
         DiagnosticSeverity.Info,
         "Periodic job has no leader election",
@@ -21,7 +21,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
     );
 
     /// <summary>The words in identifiers and SQL that indicate a lock, a lease or leader election.</summary>
-    private static readonly string[] Ownership =
+    private static readonly string[] LockOrLeaseWords =
     [
         "Lock",
         "Lease",
@@ -39,7 +39,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
         "UPDLOCK",
     ];
 
-    private static readonly string[] Adding =
+    private static readonly string[] InsertVerbs =
     [
         "Add",
         "Insert",
@@ -50,7 +50,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
         "Send",
         "Enqueue",
     ];
-    private static readonly string[] Taking =
+    private static readonly string[] ConsumeVerbs =
     [
         "Consume",
         "BasicConsume",
@@ -64,7 +64,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
         "WaitToRead",
         "Subscribe",
     ];
-    private static readonly string[] OfEachInstance =
+    private static readonly string[] PerInstanceJobWords =
     [
         "heartbeat",
         "metrics",
@@ -76,61 +76,63 @@ internal sealed class Spof4009() : TypeRule(Rule)
         "cache",
     ];
 
-    public override IReadOnlyList<string> Bases => ["BackgroundService", "IHostedService"];
+    public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService", "IHostedService"];
 
-    public override bool IsOnWithSeveralInstances => true;
+    public override bool IsEnabledForMultipleReplicas => true;
 
-    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
-        if (type.IsAbstract || !type.DeclaringSyntaxReferences.Any(r => Ticks(r.GetSyntax(cancellationToken))))
+        if (type.IsAbstract || !type.DeclaringSyntaxReferences.Any(r => RunsPeriodically(r.GetSyntax(cancellationToken))))
         {
             return null;
         }
 
-        var bodies = SourceBodies.BodiesInCompilation(context);
-        var own = type.GetMembers()
+        var bodies = SourceOperations.Get(context);
+        var declaredBodies = type.GetMembers()
             .OfType<IMethodSymbol>()
-            .Select(m => bodies.BodyOfMethod(m, cancellationToken))
+            .Select(m => bodies.GetMethodBody(m, cancellationToken))
             .OfType<IOperation>()
             .ToArray();
 
-        var search = Callees.Get(context).Search(own, Callees.GetCalls, cancellationToken);
-        var all = search.GetNodes().ToArray();
-        var calls = all.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().ToArray();
+        var search = Callees.Get(context).Search(declaredBodies, Callees.GetCalls, cancellationToken);
+        var reachableBodies = search.GetNodes().ToArray();
+        var calls = reachableBodies.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().ToArray();
         if (
-            (Array.Find(calls, Sends) ?? Array.Find(calls, Writes)) is not { } write
+            (Array.Find(calls, SendsMessage) ?? Array.Find(calls, WritesToSharedStore)) is not { } write
             || search.IsCutShort
-            || all.Any(b => TakesOwnership(b.Syntax))
-            || type.DeclaringSyntaxReferences.Any(r => TakesOwnership(r.GetSyntax(cancellationToken)))
+            || reachableBodies.Any(b => MentionsLockOrLease(b.Syntax))
+            || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(r.GetSyntax(cancellationToken)))
         )
         {
             return null;
         }
 
-        var finding = Finding(
+        var finding = CreateFinding(
                 type.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None,
-                Fix,
+                FixText,
                 type.Name,
                 write.TargetMethod.Name,
-                Sends(write) ? "sends messages" : "writes to a shared store"
+                SendsMessage(write) ? "sends messages" : "writes to a shared store"
             )
-            .AlsoAt(write.NameLocation())
-            .With("dependencyKind", "lock");
+            .WithAdditionalLocations(write.GetNameLocation())
+            .WithProperty("dependencyKind", "lock");
 
         // Repeating a cleanup or a refresh is harmless, and instances that consume a queue share its work.
-        var isDoneTwice =
-            Array.Exists(calls, c => Sends(c) || (Writes(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Adding)))
-            && !Array.Exists(calls, c => CallVerbs.StartsWithWord(c.TargetMethod.Name, Taking))
-            && !KeyWords.SplitIntoWords(type.Name).Any(OfEachInstance.Contains);
-        return isDoneTwice ? finding.WithSeveralInstances("each runs the job") : finding;
+        var duplicatesWork =
+            Array.Exists(calls, c =>
+                SendsMessage(c) || (WritesToSharedStore(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, InsertVerbs))
+            )
+            && !Array.Exists(calls, c => MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, ConsumeVerbs))
+            && !NameTokenizer.SplitIntoWords(type.Name).Any(PerInstanceJobWords.Contains);
+        return duplicatesWork ? finding.WithMultiReplicaImpact("each runs the job") : finding;
     }
 
-    private static bool Sends(IInvocationOperation call) =>
-        call.Receiver()?.Unwrapped().Type?.Name switch
+    private static bool SendsMessage(IInvocationOperation call) =>
+        call.GetReceiver()?.UnwrapConversions().Type?.Name switch
         {
             "HttpClient" => call.TargetMethod.Name.StartsWith("Post", StringComparison.Ordinal),
             { } type => call.TargetMethod.Name.StartsWith("Send", StringComparison.Ordinal)
-                && KeyWords.SplitIntoWords(type).Any(w => w is "smtp" or "mail" or "email" or "mailer" or "sms"),
+                && NameTokenizer.SplitIntoWords(type).Any(w => w is "smtp" or "mail" or "email" or "mailer" or "sms"),
             _ => false,
         };
 
@@ -138,18 +140,18 @@ internal sealed class Spof4009() : TypeRule(Rule)
     /// Returns true if the type creates a timer or has a loop with a delay. The check is syntactic, because the interval often
     /// comes from a library that is not available.
     /// </summary>
-    private static bool Ticks(SyntaxNode type) =>
+    private static bool RunsPeriodically(SyntaxNode type) =>
         type.DescendantNodes()
             .Any(n =>
                 (
                     n is BaseObjectCreationExpressionSyntax creation
-                    && TreeNames.TypeOf(creation) is { } made
-                    && TreeNames.NameOf(made) == "Timer"
+                    && SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
+                    && SyntaxNameIndex.GetSimpleName(createdType) == "Timer"
                 )
                 || (
                     n is InvocationExpressionSyntax call
                     && (
-                        TreeNames.NameOf(call) == "WaitForNextTickAsync"
+                        SyntaxNameIndex.GetSimpleName(call) == "WaitForNextTickAsync"
                         || call.Expression.ToString().EndsWith("Task.Delay", StringComparison.Ordinal)
                     )
                     && call.Ancestors().Any(a => a is WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax)
@@ -157,14 +159,14 @@ internal sealed class Spof4009() : TypeRule(Rule)
             );
 
     /// <summary>Returns true if the call writes to a store that replicas share. Local files do not count.</summary>
-    private static bool Writes(IInvocationOperation call) =>
-        WriteThrough.Persists(call) && call.TargetMethod.ContainingType?.IsInNamespace("System") != true;
+    private static bool WritesToSharedStore(IInvocationOperation call) =>
+        WriteThroughDetector.IsPersistenceCall(call) && call.TargetMethod.ContainingType?.IsInNamespace("System") != true;
 
-    private static bool TakesOwnership(SyntaxNode code) =>
+    private static bool MentionsLockOrLease(SyntaxNode code) =>
         code.DescendantTokens()
             .Any(t =>
                 t.Text.Length > 3
-                && Ownership.Any(w =>
+                && LockOrLeaseWords.Any(w =>
                     t.Text.IndexOf(w, w[0] is >= 'a' ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal) >= 0
                 )
             );

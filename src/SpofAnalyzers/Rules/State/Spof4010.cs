@@ -6,10 +6,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4010() : OperationRule(Rule)
 {
-    public const string Fix =
+    public const string FixText =
         "Use a distributed lock. Take it in the database ('sp_getapplock', 'pg_advisory_lock'), in Redis, or as a lease.";
 
-    public static readonly DiagnosticDescriptor Rule = Describe(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4010",
         DiagnosticSeverity.Info,
         "Lock works on one machine only",
@@ -17,7 +17,7 @@ internal sealed class Spof4010() : OperationRule(Rule)
         "Named mutexes, lock files and static flags are local to one machine or process. Replicas need a lock in a shared store."
     );
 
-    private static readonly string[] SharedProviders =
+    private static readonly string[] DistributedLockProviderTypeNames =
     [
         "PostgresDistributedSynchronizationProvider",
         "RedisDistributedSynchronizationProvider",
@@ -29,7 +29,7 @@ internal sealed class Spof4010() : OperationRule(Rule)
         "MongoDistributedSynchronizationProvider",
     ];
 
-    public override IReadOnlyList<string> Creations =>
+    public override IReadOnlyList<string> CreatedTypeNames =>
         [
             "Mutex",
             "Semaphore",
@@ -42,30 +42,31 @@ internal sealed class Spof4010() : OperationRule(Rule)
             "EventWaitHandleDistributedLock",
         ];
 
-    public override IReadOnlyList<string> Calls => ["Open"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Open"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         var subject = operation switch
         {
-            IObjectCreationOperation creation when creation.Type.IsInNamespace("Medallion") => RegistrationBranch.IsConditional(
-                creation.Syntax
-            ) && CallSearch.Mentions(context, cancellationToken, SharedProviders)
-                ? null
-                : "'" + creation.Type!.Name + "'",
+            IObjectCreationOperation creation when creation.Type.IsInNamespace("Medallion") =>
+                RegistrationConditions.IsConditional(creation.Syntax)
+                && CallSearch.ContainsAnyIdentifier(context, cancellationToken, DistributedLockProviderTypeNames)
+                    ? null
+                    : "'" + creation.Type!.Name + "'",
             IObjectCreationOperation { Type: { Name: "Mutex" or "Semaphore" or "EventWaitHandle" } type } creation
-                when type.IsInNamespace("System") => Spof4010Locks.Named(creation, context, cancellationToken),
-            IObjectCreationOperation creation when context.Is(creation.Type, "System.IO.FileStream") => Spof4010Locks.File(
-                creation.Arguments,
+                when type.IsInNamespace("System") => MachineLocalLocks.DescribeNamedPrimitive(
+                creation,
                 context,
                 cancellationToken
             ),
-            IInvocationOperation { TargetMethod.ContainingType: var type } call when context.Is(type, "System.IO.File") =>
-                Spof4010Locks.File(call.Arguments, context, cancellationToken),
+            IObjectCreationOperation creation when context.IsType(creation.Type, "System.IO.FileStream") =>
+                MachineLocalLocks.DescribeLockFile(creation.Arguments, context, cancellationToken),
+            IInvocationOperation { TargetMethod.ContainingType: var type } call when context.IsType(type, "System.IO.File") =>
+                MachineLocalLocks.DescribeLockFile(call.Arguments, context, cancellationToken),
             _ => null,
         };
-        return subject is null || DevelopmentOnly.Covers(operation)
+        return subject is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             ? null
-            : Finding(operation.NameLocation(), Fix, subject).With("dependencyKind", "lock");
+            : CreateFinding(operation.GetNameLocation(), FixText, subject).WithProperty("dependencyKind", "lock");
     }
 }

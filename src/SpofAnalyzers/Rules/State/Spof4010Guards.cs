@@ -4,32 +4,43 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
 {
     /// <summary>The words that identify a flag that only describes the state of its own process.</summary>
-    private static readonly string[] Local = ["init", "dispos", "warn", "log", "metric", "ready", "warm", "cache"];
+    private static readonly string[] ProcessLocalFlagWords =
+    [
+        "init",
+        "dispos",
+        "warn",
+        "log",
+        "metric",
+        "ready",
+        "warm",
+        "cache",
+    ];
 
-    public override IReadOnlyList<string> Bases =>
+    public override IReadOnlyList<string> BaseTypeNames =>
         ["ControllerBase", "Hub", "PageModel", "BackgroundService", "IHostedService", "IJob", .. MessageConsumers.Interfaces];
 
-    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var flag in type.GetMembers().OfType<IFieldSymbol>().Where(IsFlag))
+        foreach (var flag in type.GetMembers().OfType<IFieldSymbol>().Where(IsCandidateFlag))
         {
             if (
                 type.GetMembers()
                     .OfType<IMethodSymbol>()
                     .Any(m =>
-                        SourceBodies.BodiesInCompilation(context).BodyOfMethod(m, cancellationToken) is { } body
-                        && Guards(body, flag)
+                        SourceOperations.Get(context).GetMethodBody(m, cancellationToken) is { } body
+                        && UsesFlagAsLock(body, flag)
                     )
             )
             {
-                return Finding(flag.Locations[0], Spof4010.Fix, $"The static flag '{flag.Name}'").With("dependencyKind", "lock");
+                return CreateFinding(flag.Locations[0], Spof4010.FixText, $"The static flag '{flag.Name}'")
+                    .WithProperty("dependencyKind", "lock");
             }
         }
 
         return null;
     }
 
-    private static bool IsFlag(IFieldSymbol field) =>
+    private static bool IsCandidateFlag(IFieldSymbol field) =>
         field
             is {
                 IsStatic: true,
@@ -39,12 +50,12 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
                 Type.SpecialType: SpecialType.System_Boolean or SpecialType.System_Int32
             }
         && !field.GetAttributes().Any(a => a.AttributeClass?.Name == "ThreadStaticAttribute")
-        && !Local.Any(w => field.Name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+        && !ProcessLocalFlagWords.Any(w => field.Name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 
     /// <summary>Returns true if the body tests the flag in a condition, sets it and clears it.</summary>
-    private static bool Guards(IOperation body, IFieldSymbol flag)
+    private static bool UsesFlagAsLock(IOperation body, IFieldSymbol flag)
     {
-        bool isAsked = false,
+        bool isTested = false,
             isSet = false,
             isCleared = false;
         foreach (var operation in body.Descendants())
@@ -52,30 +63,30 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
             switch (operation)
             {
                 case IConditionalOperation choice:
-                    isAsked |= choice.Condition.DescendantsAndSelf().Any(o => Is(o, flag));
+                    isTested |= choice.Condition.DescendantsAndSelf().Any(o => IsFlagReference(o, flag));
                     break;
-                case ISimpleAssignmentOperation assignment when Is(assignment.Target, flag):
-                    Note(assignment.Value);
+                case ISimpleAssignmentOperation assignment when IsFlagReference(assignment.Target, flag):
+                    RecordAssignment(assignment.Value);
                     break;
                 case IInvocationOperation
                 {
                     TargetMethod:
                     { Name: "Exchange" or "CompareExchange" or "Write", ContainingType.Name: "Interlocked" or "Volatile" }
-                } call when call.Arguments.Length > 1 && Is(call.Arguments[0].Value, flag):
-                    Note(call.Arguments[1].Value);
+                } call when call.Arguments.Length > 1 && IsFlagReference(call.Arguments[0].Value, flag):
+                    RecordAssignment(call.Arguments[1].Value);
                     break;
             }
         }
 
-        return isAsked && isSet && isCleared;
+        return isTested && isSet && isCleared;
 
-        void Note(IOperation value)
+        void RecordAssignment(IOperation value)
         {
             isSet |= value.ConstantValue is { HasValue: true, Value: true or > 0 };
             isCleared |= value.ConstantValue is { HasValue: true, Value: false or 0 };
         }
     }
 
-    private static bool Is(IOperation operation, IFieldSymbol flag) =>
+    private static bool IsFlagReference(IOperation operation, IFieldSymbol flag) =>
         operation is IFieldReferenceOperation reference && SymbolEqualityComparer.Default.Equals(reference.Field, flag);
 }

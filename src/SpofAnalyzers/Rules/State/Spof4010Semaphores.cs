@@ -8,13 +8,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
 {
-    private const string SaveChanges = "SaveChanges";
+    private const string SaveChangesMethodName = "SaveChanges";
 
     /// <summary>The words in member and type names that indicate initialization or cache loading.</summary>
-    private static readonly string[] Local = ["init", "seed", "migrat", "cache", "warm", "refresh", "load"];
+    private static readonly string[] InitializationWords = ["init", "seed", "migrat", "cache", "warm", "refresh", "load"];
 
     /// <summary>The Entity Framework Core methods that execute a query.</summary>
-    private static readonly string[] Asking =
+    private static readonly string[] QueryMethodNames =
     [
         "Find",
         "FindAsync",
@@ -45,74 +45,78 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
         "LastOrDefaultAsync",
     ];
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.EntityFrameworkCore"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.EntityFrameworkCore"];
 
-    public override IReadOnlyList<string> Calls => ["Wait", "WaitAsync"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Wait", "WaitAsync"];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention("SemaphoreSlim");
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        FileWordFilter.Get(node.SyntaxTree, cancellationToken).MayMention("SemaphoreSlim");
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            operation is not IInvocationOperation { Instance: IFieldReferenceOperation { Field: var gate } } wait
-            || !context.Is(wait.TargetMethod.ContainingType, "System.Threading.SemaphoreSlim")
-            || IsLocal(gate.Name)
-            || IsLocal(gate.ContainingType.Name)
-            || !IsOneForAll(gate, context, cancellationToken)
-            || operation.EnclosingSymbol() is not { } method
-            || IsLocal(method.Name)
-            || Change(wait, context, cancellationToken) is not { } change
-            || DevelopmentOnly.Covers(operation)
+            operation is not IInvocationOperation { Instance: IFieldReferenceOperation { Field: var semaphore } } wait
+            || !context.IsType(wait.TargetMethod.ContainingType, "System.Threading.SemaphoreSlim")
+            || IsInitializationName(semaphore.Name)
+            || IsInitializationName(semaphore.ContainingType.Name)
+            || !IsProcessWideMutex(semaphore, context, cancellationToken)
+            || operation.GetEnclosingSymbol() is not { } method
+            || IsInitializationName(method.Name)
+            || FindSaveAfterQuery(wait, context, cancellationToken) is not { } saveCall
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup
-            || CallSearch.Mentions(context, cancellationToken, "UseSqlite")
+            || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSqlite")
         )
         {
             return null;
         }
 
-        return Finding(wait.NameLocation(), Spof4010.Fix, $"The semaphore '{gate.Name}' around '{change.TargetMethod.Name}'")
-            .AlsoAt(change.NameLocation())
-            .With("dependencyKind", "lock");
+        return CreateFinding(
+                wait.GetNameLocation(),
+                Spof4010.FixText,
+                $"The semaphore '{semaphore.Name}' around '{saveCall.TargetMethod.Name}'"
+            )
+            .WithAdditionalLocations(saveCall.GetNameLocation())
+            .WithProperty("dependencyKind", "lock");
     }
 
     /// <summary>Returns true if the semaphore is shared by the whole process and has an initial count of one.</summary>
-    private static bool IsOneForAll(IFieldSymbol gate, FactContext context, CancellationToken cancellationToken) =>
-        SourceBodies.BodiesInCompilation(context).Initializer(gate, cancellationToken)?.Core()
+    private static bool IsProcessWideMutex(IFieldSymbol semaphore, FactContext context, CancellationToken cancellationToken) =>
+        SourceOperations.Get(context).GetInitializer(semaphore, cancellationToken)?.UnwrapConversionsAndAwaits()
             is IObjectCreationOperation creation
-        && creation.Arguments.Argument("initialCount") is { ConstantValue: { HasValue: true, Value: 1 } }
+        && creation.Arguments.FindArgument("initialCount") is { ConstantValue: { HasValue: true, Value: 1 } }
         && (
-            gate.IsStatic
+            semaphore.IsStatic
             || (
-                !CodePhase.IsHosted(gate.ContainingType)
-                && StateIndex.StateInCompilation(context).SingletonForms(gate.ContainingType, cancellationToken).Count > 0
+                !CodePhase.IsHostedService(semaphore.ContainingType)
+                && StateIndex.GetOrCreate(context).GetSingletonTypes(semaphore.ContainingType, cancellationToken).Count > 0
             )
         );
 
     /// <summary>Returns a <c>SaveChanges</c> call that follows the wait and a query, in this method or its callees.</summary>
-    private static IInvocationOperation? Change(
+    private static IInvocationOperation? FindSaveAfterQuery(
         IInvocationOperation wait,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var guarded = wait.Root()
+        var callsAfterWait = wait.GetRootOperation()
             .Descendants()
             .OfType<IInvocationOperation>()
             .Where(c => c.Syntax.SpanStart > wait.Syntax.SpanStart)
             .ToArray();
         var callees = Callees.Get(context);
-        var bodies = guarded.Select(c => callees.FindBody(c.TargetMethod, cancellationToken)).OfType<IOperation>();
-        var all = guarded.Concat(
+        var bodies = callsAfterWait.Select(c => callees.FindBody(c.TargetMethod, cancellationToken)).OfType<IOperation>();
+        var reachableCalls = callsAfterWait.Concat(
             callees.Search(bodies, Callees.GetCalls, cancellationToken).GetNodes().SelectMany(Callees.GetCalls)
         );
-        var isAsked = false;
-        foreach (var call in all)
+        var hasQueried = false;
+        foreach (var call in reachableCalls)
         {
-            isAsked |= Asks(call.TargetMethod);
+            hasQueried |= IsQueryMethod(call.TargetMethod);
             if (
-                isAsked
-                && call.TargetMethod.Name is SaveChanges or SaveChanges + "Async"
+                hasQueried
+                && call.TargetMethod.Name is SaveChangesMethodName or SaveChangesMethodName + "Async"
                 && context.IsOrInherits(call.TargetMethod.ContainingType, "Microsoft.EntityFrameworkCore.DbContext")
             )
             {
@@ -123,12 +127,13 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
         return null;
     }
 
-    private static bool Asks(IMethodSymbol method) =>
-        Asking.Contains(method.Name, StringComparer.Ordinal)
+    private static bool IsQueryMethod(IMethodSymbol method) =>
+        QueryMethodNames.Contains(method.Name, StringComparer.Ordinal)
         && (
             method.ContainingType is { Name: "Queryable", ContainingNamespace.Name: "Linq" }
             || method.ContainingType.IsInNamespace("Microsoft")
         );
 
-    private static bool IsLocal(string name) => Local.Any(w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+    private static bool IsInitializationName(string name) =>
+        InitializationWords.Any(w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 }

@@ -6,10 +6,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4011() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Write to blob storage or a database. Alternatively, make the root folder configurable and mount a volume that all replicas share.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF4011",
         DiagnosticSeverity.Warning,
         "Server writes durable data to its local disk",
@@ -18,7 +18,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
     );
 
     /// <summary>The names that indicate that files are needed later: they are read again, served or uploaded by users.</summary>
-    private static readonly string[] Readers =
+    private static readonly string[] FileUsageIndicatorNames =
     [
         "ReadAllText",
         "ReadAllTextAsync",
@@ -40,7 +40,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
         "IFormFile",
     ];
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         [
             "WriteAllText",
             "WriteAllTextAsync",
@@ -60,41 +60,41 @@ internal sealed class Spof4011() : OperationRule(Rule)
             "Move",
         ];
 
-    public override IReadOnlyList<string> Creations => ["FileStream", "StreamWriter"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["FileStream", "StreamWriter"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         var (name, path) = operation switch
         {
-            IInvocationOperation call when context.Is(call.TargetMethod.ContainingType, "System.IO.File") => (
+            IInvocationOperation call when context.IsType(call.TargetMethod.ContainingType, "System.IO.File") => (
                 "File." + call.TargetMethod.Name,
-                call.Arguments.Argument("destFileName") ?? call.Arguments.Argument("path")
+                call.Arguments.FindArgument("destFileName") ?? call.Arguments.FindArgument("path")
             ),
             IObjectCreationOperation creation
-                when context.Is(creation.Type, "System.IO.StreamWriter")
-                    || (context.Is(creation.Type, "System.IO.FileStream") && Writes(creation)) => (
+                when context.IsType(creation.Type, "System.IO.StreamWriter")
+                    || (context.IsType(creation.Type, "System.IO.FileStream") && IsOpenedForWriting(creation)) => (
                 creation.Type!.Name,
-                creation.Arguments.Argument("path")
+                creation.Arguments.FindArgument("path")
             ),
             _ => default,
         };
         if (
             path is null
-            || Spof4011Paths.Root(path, context, cancellationToken) is not { } root
-            || DevelopmentOnly.Covers(operation)
+            || ApplicationFolderPaths.DescribeApplicationRoot(path, context, cancellationToken) is not { } root
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || IsScratchFile(operation, path, context)
             || CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup
-            || !CallSearch.Mentions(context, cancellationToken, Readers)
+            || !CallSearch.ContainsAnyIdentifier(context, cancellationToken, FileUsageIndicatorNames)
         )
         {
             return null;
         }
 
-        return Finding(operation.NameLocation(), Fix, name, root)
-            .With("dependencyKind", "localDisk")
-            .WithSeveralInstances(
+        return CreateFinding(operation.GetNameLocation(), FixText, name, root)
+            .WithProperty("dependencyKind", "localDisk")
+            .WithMultiReplicaImpact(
                 "each sees only its own files",
-                path: Spof4011Paths.GetRelativePath(path, context, cancellationToken)
+                path: ApplicationFolderPaths.GetRelativePath(path, context, cancellationToken)
             );
     }
 
@@ -102,25 +102,25 @@ internal sealed class Spof4011() : OperationRule(Rule)
     private static bool IsScratchFile(IOperation write, IOperation path, FactContext context) =>
         write.Descendants().Any(option => option is IFieldReferenceOperation { Field.Name: nameof(FileOptions.DeleteOnClose) })
         || (
-            path.Core() is ILocalReferenceOperation { Local: var local }
+            path.UnwrapConversionsAndAwaits() is ILocalReferenceOperation { Local: var local }
             && ValueFlow
                 .FindReads(local, write)
                 .Any(read =>
                     read.Syntax.SpanStart > write.Syntax.Span.End
                     && read.Parent?.Parent is IInvocationOperation { TargetMethod: { Name: nameof(File.Delete) } delete }
-                    && context.Is(delete.ContainingType, "System.IO.File")
-                    && !read.Ancestors().Any(block => block is ICatchClauseOperation)
+                    && context.IsType(delete.ContainingType, "System.IO.File")
+                    && !read.GetAncestors().Any(block => block is ICatchClauseOperation)
                 )
         );
 
     /// <summary>Returns true if the mode and access of the stream create or modify a file.</summary>
-    private static bool Writes(IObjectCreationOperation stream) =>
-        stream.Arguments.Argument("mode") is { ConstantValue: { HasValue: true, Value: int mode } }
+    private static bool IsOpenedForWriting(IObjectCreationOperation stream) =>
+        stream.Arguments.FindArgument("mode") is { ConstantValue: { HasValue: true, Value: int mode } }
         && (FileMode)mode
             is FileMode.Create
                 or FileMode.CreateNew
                 or FileMode.OpenOrCreate
                 or FileMode.Append
                 or FileMode.Truncate
-        && stream.Arguments.Argument("access") is not { ConstantValue: { HasValue: true, Value: (int)FileAccess.Read } };
+        && stream.Arguments.FindArgument("access") is not { ConstantValue: { HasValue: true, Value: (int)FileAccess.Read } };
 }

@@ -7,5 +7,5 @@ internal static class DistributedCaches
     public static IEnumerable<IInvocationOperation> FindRegistrations(FactContext context, CancellationToken cancellationToken) =>
         context
             .Options.Models.SharedConnections.Where(shared => shared.Value.Types.Contains("IDistributedCache"))
-            .SelectMany(shared => CallSearch.CallsByName(shared.Key, context, cancellationToken));
+            .SelectMany(shared => CallSearch.FindCallsByName(shared.Key, context, cancellationToken));
 }

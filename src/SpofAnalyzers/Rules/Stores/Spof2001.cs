@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2001() : FactRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2001",
         DiagnosticSeverity.Warning,
         "Database connection has no failover",
@@ -19,7 +19,7 @@ internal sealed class Spof2001() : FactRule(Rule)
     );
 
     /// <summary>The assemblies of the database drivers. An EF Core provider references one of them.</summary>
-    private static readonly string[] Drivers =
+    private static readonly string[] DriverAssemblyNames =
     [
         "Microsoft.Data.SqlClient",
         "System.Data.SqlClient",
@@ -28,18 +28,18 @@ internal sealed class Spof2001() : FactRule(Rule)
         "MySql.Data",
     ];
 
-    public override IReadOnlyList<string> Assemblies => Drivers;
+    public override IReadOnlyList<string> TriggerAssemblies => DriverAssemblyNames;
 
-    public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
-        facts.Connections.Where(c => !c.IsMatchedByName).Select(c => JudgeConnection(c, context)).OfType<RuleFinding>();
+    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
+        facts.Connections.Where(c => !c.IsMatchedByName).Select(c => AnalyzeConnection(c, context)).OfType<RuleFinding>();
 
-    public override IEnumerable<RuleFinding> JudgeOperation(
+    public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        ConnectionFacts.From(operation, context, cancellationToken) is { } connection
-        && JudgeConnection(connection, context) is { } finding
+        ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is { } connection
+        && AnalyzeConnection(connection, context) is { } finding
             ? [finding]
             : [];
 
@@ -47,30 +47,31 @@ internal sealed class Spof2001() : FactRule(Rule)
     /// Returns true if a configuration value is a single-machine connection string that the project's code refers to. This rule
     /// reports it where the connection is created, so other rules do not need to report the value.
     /// </summary>
-    public static bool Speaks(string key, string value, FactContext context)
+    public static bool CoversConfigurationValue(string key, string value, FactContext context)
     {
         var parsed = EndpointParser.Parse(value);
-        var name = ConfigurationKey.Leaf(key);
-        bool Names(SyntaxTree tree) =>
-            TreeSummary.SummaryOfFile(tree, default).MayMention(name)
+        var name = ConfigurationKey.GetLeafName(key);
+        bool MentionsKey(SyntaxTree tree) =>
+            FileWordFilter.Get(tree, default).MayMention(name)
             && tree.ToString().IndexOf(name + "\"", StringComparison.OrdinalIgnoreCase) >= 0;
         return parsed is { Form: AddressForm.ConnectionString, Endpoints: [var endpoint] }
-            && ConnectionValues.IsMachine(endpoint.Host, context)
+            && ConnectionValues.IsSingleMachine(endpoint.Host, context)
             && context.Options.ApplicationKind == ApplicationKind.Server
-            && Drivers.Any(context.ReferencedAssemblies.Contains)
-            && context.Compilation.SyntaxTrees.Any(Names);
+            && DriverAssemblyNames.Any(context.ReferencedAssemblies.Contains)
+            && context.Compilation.SyntaxTrees.Any(MentionsKey);
     }
 
     /// <summary>Returns the finding for a connection, or null if it is unknown, has failover or is excluded.</summary>
-    private static RuleFinding? JudgeConnection(ConnectionFact fact, FactContext context)
+    private static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)
     {
         if (
             context.Options.ApplicationKind != ApplicationKind.Server
             || fact.IsDevelopmentOnly
-            || fact.IsDefault
+            || fact.IsUsedOnlyWhenUnconfigured
             || !fact.Server.IsRelational
             || fact.Options.Any(o =>
-                SingleHost.SettlesFailover(o) || o is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
+                SingleHostChecks.IsFailoverOption(o)
+                || o is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
             )
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
         )
@@ -78,11 +79,19 @@ internal sealed class Spof2001() : FactRule(Rule)
             return null;
         }
 
-        var use = ConnectionTexts.UseOf(ConnectionTexts.DriverOf(fact.Server), fact.Name, fact.Address, fact.Options, context);
-        var finding = ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
-        var inCode = new[] { fact.Registration, fact.Address.Location }
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionStringRuleEvaluator.GetDefaultDriver(fact.Server),
+            fact.Name,
+            fact.Address,
+            fact.Options,
+            context
+        );
+        var finding = ConnectionStringRuleEvaluator
+            .Evaluate(Rule, fact.Location, use, fact.Address, context)
+            ?.WithProperty("clientName", fact.Name);
+        var sourceLocations = new[] { fact.ExternalRegistrationLocation, fact.Address.Location }
             .OfType<Location>()
             .Where(l => l.IsInSource && l != fact.Location);
-        return finding?.AlsoAt([.. inCode, .. finding.AdditionalLocations.Where(l => !l.IsInSource)]);
+        return finding?.WithAdditionalLocations([.. sourceLocations, .. finding.AdditionalLocations.Where(l => !l.IsInSource)]);
     }
 }

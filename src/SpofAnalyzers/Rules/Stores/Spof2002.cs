@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2002() : OperationRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2002",
         DiagnosticSeverity.Warning,
         "Failover settings conflict",
@@ -16,7 +16,7 @@ internal sealed class Spof2002() : OperationRule(Rule)
         "Conflicting failover settings are detected only at run time, where they break the connection or its failover."
     );
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         [
             "UseSqlServer",
             "AddSqlServer",
@@ -31,7 +31,7 @@ internal sealed class Spof2002() : OperationRule(Rule)
             "AddStackExchangeRedisCache",
         ];
 
-    public override IReadOnlyList<string> Creations =>
+    public override IReadOnlyList<string> CreatedTypeNames =>
         [
             "SqlConnection",
             "NpgsqlConnection",
@@ -41,29 +41,33 @@ internal sealed class Spof2002() : OperationRule(Rule)
             "CosmosClientOptions",
         ];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         node is not InvocationExpressionSyntax call
-        || TreeNames.NameOf(call) switch
+        || SyntaxNameIndex.GetSimpleName(call) switch
         {
             "Create" => call.Expression.ToString().EndsWith("NpgsqlDataSource.Create", StringComparison.Ordinal),
             "Connect" or "ConnectAsync" => context.ReferencedAssemblies.Contains("StackExchange.Redis"),
             _ => true,
         };
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is IObjectCreationOperation { Type.Name: "CosmosClientOptions" } cosmos)
         {
-            return OfCosmos(cosmos, context);
+            return AnalyzeCosmosClientOptions(cosmos, context);
         }
 
         if (
-            ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
+            ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
             || (
-                fact.Address.IsThroughBuilder && !(fact.Server == Server.PostgreSql && LeavesRoleOpen(context, cancellationToken))
+                fact.Address.IsPassedThroughBuilder
+                && !(fact.Server == Server.PostgreSql && AreNpgsqlBuildersWithoutOverrides(context, cancellationToken))
             )
-            || (fact.Server == Server.Redis && CallSearch.Mentions(context, cancellationToken, "ServiceName", "CommandMap"))
-            || IsSetFurther(operation)
+            || (
+                fact.Server == Server.Redis
+                && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "ServiceName", "CommandMap")
+            )
+            || HasSettingsOutsideConnectionString(operation)
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
         )
         {
@@ -72,28 +76,37 @@ internal sealed class Spof2002() : OperationRule(Rule)
 
         var options =
             fact.Server == Server.PostgreSql
-                ? [.. fact.Options, .. context.GetOrCreate(c => new ProgramUse(c, cancellationToken)).Options]
+                ? [.. fact.Options, .. context.GetOrCreate(c => new DatabaseUsageSummary(c, cancellationToken)).Options]
                 : fact.Options;
-        var use = ConnectionTexts.UseOf(DriverOf(operation, fact), fact.Name, fact.Address, options, context);
-        return ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            GetDriver(operation, fact),
+            fact.Name,
+            fact.Address,
+            options,
+            context
+        );
+        return ConnectionStringRuleEvaluator
+            .Evaluate(Rule, fact.Location, use, fact.Address, context)
+            ?.WithProperty("clientName", fact.Name);
     }
 
     /// <summary>
     /// Returns true if no Npgsql builder sets the target session attributes, and none combines a connection string with a
     /// <c>Host</c>. The connection string or the host list alone then determines the connection.
     /// </summary>
-    private static bool LeavesRoleOpen(FactContext context, CancellationToken cancellationToken) =>
-        !CallSearch.Mentions(context, cancellationToken, "TargetSessionAttributes")
-        && !CallSearch.Says("Session", context, cancellationToken)
+    private static bool AreNpgsqlBuildersWithoutOverrides(FactContext context, CancellationToken cancellationToken) =>
+        !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "TargetSessionAttributes")
+        && !CallSearch.ContainsWord("Session", context, cancellationToken)
         && context
             .Compilation.SyntaxTrees.SelectMany(tree =>
-                TreeNames.NamesInFile(tree, cancellationToken).Creations("NpgsqlConnectionStringBuilder")
+                SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations("NpgsqlConnectionStringBuilder")
             )
-            .All(made =>
-                made.ArgumentList is not { Arguments.Count: > 0 } || !CallSearch.Mentions(context, cancellationToken, "Host")
+            .All(creation =>
+                creation.ArgumentList is not { Arguments.Count: > 0 }
+                || !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "Host")
             );
 
-    private static ConnectionDriver DriverOf(IOperation operation, ConnectionFact fact)
+    private static ConnectionDriver GetDriver(IOperation operation, ConnectionFact fact)
     {
         var createdType = (operation as IObjectCreationOperation)?.Type;
         if (createdType?.IsInNamespace("System") == true)
@@ -106,99 +119,117 @@ internal sealed class Spof2002() : OperationRule(Rule)
             return ConnectionDriver.MySqlData;
         }
 
-        return fact.Server == Server.Redis ? ConnectionDriver.Redis : ConnectionTexts.DriverOf(fact.Server);
+        return fact.Server == Server.Redis ? ConnectionDriver.Redis : ConnectionStringRuleEvaluator.GetDefaultDriver(fact.Server);
     }
 
     /// <summary>
     /// Returns true if code also sets the host or the session attributes, so the connection string is incomplete.
     /// </summary>
-    private static bool IsSetFurther(IOperation operation) =>
-        operation.AssignmentsTo("Host").Any()
-        || operation.AssignmentsTo("TargetSessionAttributes").Any()
+    private static bool HasSettingsOutsideConnectionString(IOperation operation) =>
+        operation.FindPropertyAssignments("Host").Any()
+        || operation.FindPropertyAssignments("TargetSessionAttributes").Any()
         || (
             operation is IObjectCreationOperation creation
-            && ObjectSettings.SettingsOfObject(creation) is var settings
+            && ObjectPropertyValues.FromExpression(creation) is var settings
             && (settings["Host"] ?? settings["TargetSessionAttributes"] ?? settings["ConnectionString"]) is not null
         );
 
     /// <summary>
     /// Reports conflicts within the object initializer only, because later assignments may be in separate branches.
     /// </summary>
-    private RuleFinding? OfCosmos(IObjectCreationOperation creation, FactContext context)
+    private RuleFinding? AnalyzeCosmosClientOptions(IObjectCreationOperation creation, FactContext context)
     {
         if (
-            !context.Is(creation.Type, "Microsoft.Azure.Cosmos.CosmosClientOptions")
+            !context.IsType(creation.Type, "Microsoft.Azure.Cosmos.CosmosClientOptions")
             || creation.Initializer is null
-            || DevelopmentOnly.Covers(creation)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(creation)
         )
         {
             return null;
         }
 
-        var set = creation
+        var assignedProperties = creation
             .Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
             .Where(a =>
                 a.Target is IPropertyReferenceOperation
-                && a.Value.Core().ConstantValue is not { HasValue: true, Value: null or "" or false }
+                && a.Value.UnwrapConversionsAndAwaits().ConstantValue is not { HasValue: true, Value: null or "" or false }
             )
             .Select(a => ((IPropertyReferenceOperation)a.Target).Property.Name)
             .ToList();
-        var hasRegion = set.Contains("ApplicationRegion");
-        var hasPreferred = set.Contains("ApplicationPreferredRegions");
-        string losing;
-        if ((hasRegion || hasPreferred) && set.Contains("LimitToEndpoint") && IsConstantTrue(creation, "LimitToEndpoint"))
+        var hasRegion = assignedProperties.Contains("ApplicationRegion");
+        var hasPreferred = assignedProperties.Contains("ApplicationPreferredRegions");
+        string settingToRemove;
+        if (
+            (hasRegion || hasPreferred)
+            && assignedProperties.Contains("LimitToEndpoint")
+            && IsConstantTrue(creation, "LimitToEndpoint")
+        )
         {
-            losing = "LimitToEndpoint";
+            settingToRemove = "LimitToEndpoint";
         }
         else if (hasRegion && hasPreferred)
         {
-            losing = "ApplicationRegion";
+            settingToRemove = "ApplicationRegion";
         }
         else
         {
             return null;
         }
 
-        var other = hasPreferred ? "ApplicationPreferredRegions" : "ApplicationRegion";
-        return Finding(
-                creation.NameLocation(),
-                "Remove '" + losing + "'.",
+        var conflictingSetting = hasPreferred ? "ApplicationPreferredRegions" : "ApplicationRegion";
+        return CreateFinding(
+                creation.GetNameLocation(),
+                "Remove '" + settingToRemove + "'.",
                 "Cosmos DB client",
-                "'" + losing + "' conflicts with '" + other + "'. Creating the client throws. Remove '" + losing + "'"
+                "'"
+                    + settingToRemove
+                    + "' conflicts with '"
+                    + conflictingSetting
+                    + "'. Creating the client throws. Remove '"
+                    + settingToRemove
+                    + "'"
             )
-            .With("dependencyKind", "database")
-            .With(FailoverConflict.RemoveSetting, losing);
+            .WithProperty("dependencyKind", "database")
+            .WithProperty(FailoverConflict.RemoveSettingProperty, settingToRemove);
     }
 
     private static bool IsConstantTrue(IObjectCreationOperation creation, string property) =>
-        ObjectSettings.SettingsOfObject(creation).IsConstant(property, true);
+        ObjectPropertyValues.FromExpression(creation).HasConstantValue(property, true);
 
     /// <summary>
     /// Determines whether the application writes to a database and whether it reads at most one connection string. It matches
     /// names only and binds no code.
     /// </summary>
-    private sealed class ProgramUse
+    private sealed class DatabaseUsageSummary
     {
-        private static readonly string[] Writing = ["SaveChanges", "SaveChangesAsync", "ExecuteNonQuery", "ExecuteNonQueryAsync"];
+        private static readonly string[] WriteMethodNames =
+        [
+            "SaveChanges",
+            "SaveChangesAsync",
+            "ExecuteNonQuery",
+            "ExecuteNonQueryAsync",
+        ];
 
-        public ProgramUse(FactContext context, CancellationToken cancellationToken)
+        public DatabaseUsageSummary(FactContext context, CancellationToken cancellationToken)
         {
             if (
-                Writing.SelectMany(Mentions).Any()
-                || CallSearch.Says("INSERT", context, cancellationToken)
-                || CallSearch.Says("insert", context, cancellationToken)
+                WriteMethodNames.SelectMany(FindMentions).Any()
+                || CallSearch.ContainsWord("INSERT", context, cancellationToken)
+                || CallSearch.ContainsWord("insert", context, cancellationToken)
             )
             {
-                var texts = Mentions("GetConnectionString")
+                var connectionNames = FindMentions("GetConnectionString")
                     .Select(name => name.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.ArgumentList.ToString());
-                Options = texts.Distinct().Skip(1).Any() ? [ConnectionUse.Writes] : [ConnectionUse.Writes, ConnectionUse.Alone];
+                Options = connectionNames.Distinct().Skip(1).Any()
+                    ? [ConnectionUse.WritesDataOption]
+                    : [ConnectionUse.WritesDataOption, ConnectionUse.OnlyConnectionOption];
             }
 
-            IEnumerable<SyntaxNode> Mentions(string name) =>
+            IEnumerable<SyntaxNode> FindMentions(string name) =>
                 context
-                    .Sources.Others.Prepend(context.Compilation)
+                    .Sources.OtherCompilations.Prepend(context.Compilation)
                     .SelectMany(c => c.SyntaxTrees)
-                    .SelectMany(tree => NameMentions.MentionsOfName(name, tree, cancellationToken));
+                    .SelectMany(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken));
         }
 
         public string[] Options { get; } = [];

@@ -10,20 +10,20 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2003() : OperationRule(Rule)
 {
     /// <summary>The diagnostic property that is set if the code starts transactions, which a retrying strategy rejects.</summary>
-    public const string Transactions = "transactions";
+    public const string TransactionsPropertyKey = "transactions";
 
     /// <summary>
     /// The diagnostic property with the error number to add to the strategy. It is not set if the strategy already retries a lost
     /// connection.
     /// </summary>
-    public const string ErrorNumber = "errorNumber";
+    public const string ErrorNumberPropertyKey = "errorNumber";
 
     /// <summary>The diagnostic property that is set for a host list, which only a derived strategy retries.</summary>
-    public const string HostList = "hostList";
+    public const string HostListPropertyKey = "hostList";
 
     private const string TransactionAdvice = "Explicit transactions must then run inside 'CreateExecutionStrategy().Execute'.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2003",
         DiagnosticSeverity.Warning,
         "EF Core context does not retry transient faults",
@@ -31,7 +31,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
         "EF Core's relational providers do not retry by default, except for the Azure SQL provider."
     );
 
-    private static readonly string[] OwnTransactions =
+    private static readonly string[] ExplicitTransactionNames =
     [
         "BeginTransaction",
         "BeginTransactionAsync",
@@ -40,43 +40,56 @@ internal sealed class Spof2003() : OperationRule(Rule)
         "TransactionScope",
     ];
 
-    private static readonly string[] RetriesSetElsewhere = ["EnableRetryOnFailureByDefault", "IExecutionStrategyFactory"];
+    private static readonly string[] GlobalRetryConfigurationNames =
+    [
+        "EnableRetryOnFailureByDefault",
+        "IExecutionStrategyFactory",
+    ];
 
     /// <summary>
     /// The methods that indicate Windows hosting, where EF Core recognizes the error number of a lost connection.
     /// </summary>
-    private static readonly string[] WindowsHosting = ["UseWindowsService", "AddWindowsService", "UseIIS", "UseIISIntegration"];
+    private static readonly string[] WindowsHostingMethodNames =
+    [
+        "UseWindowsService",
+        "AddWindowsService",
+        "UseIIS",
+        "UseIISIntegration",
+    ];
 
-    public override IReadOnlyList<string> Calls => ["AddSqlServer", "AddNpgsql"];
+    public override IReadOnlyList<string> CalledMethodNames => ["AddSqlServer", "AddNpgsql"];
 
     /// <summary>Returns the providers that have <c>EnableRetryOnFailure</c> and do not retry by default.</summary>
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) =>
-        from name in models.ContextProviders
-        let provider = models.MethodsNamed(name)[0]
+        from name in models.DbContextProviderMethods
+        let provider = models.GetMethodModels(name)[0]
         where provider.Server == Server.SqlServer || provider.Server == Server.PostgreSql || provider.Server == Server.MySql
         where !provider.Options.Contains(ClientOptions.RetryOnFailure)
         select name;
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            DevelopmentOnly.Covers(operation)
-            || IsMigrator(context)
-            || NamesInCode
-                .NamesInCompilation(context)
-                .MentionsAny([.. RetriesSetElsewhere, .. context.Options.Models.Enriching.Keys], cancellationToken)
+            DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || IsMigrationProject(context)
+            || CompilationIdentifiers
+                .Get(context)
+                .ContainsAny(
+                    [.. GlobalRetryConfigurationNames, .. context.Options.Models.IntegrationsByEnrichMethod.Keys],
+                    cancellationToken
+                )
         )
         {
             return null;
         }
 
-        var name = ConnectionNames.ContextType(operation, context)?.Name;
+        var name = ConnectionNames.FindDbContextType(operation, context)?.Name;
         var finding = operation is IInvocationOperation call
             ? AnalyzeCall(call, name, context, cancellationToken)
             : AnalyzeUnboundCall(operation, name, context, cancellationToken);
-        finding = finding?.With("dependencyKind", "database").With("clientName", name);
-        return finding is not null && NamesInCode.NamesInCompilation(context).MentionsAny(OwnTransactions, cancellationToken)
-            ? finding.With(Transactions, "true")
+        finding = finding?.WithProperty("dependencyKind", "database").WithProperty("clientName", name);
+        return finding is not null && CompilationIdentifiers.Get(context).ContainsAny(ExplicitTransactionNames, cancellationToken)
+            ? finding.WithProperty(TransactionsPropertyKey, "true")
             : finding;
     }
 
@@ -85,7 +98,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
     /// </summary>
     private RuleFinding? AnalyzeUnboundCall(
         IOperation operation,
-        string? name,
+        string? contextName,
         FactContext context,
         CancellationToken cancellationToken
     )
@@ -96,92 +109,100 @@ internal sealed class Spof2003() : OperationRule(Rule)
                 {
                     ArgumentList.Arguments: [{ Expression: not LambdaExpressionSyntax }, ..]
                 } call
-            || TreeNames.NameOf(call) is not { } method
-            || NameMatch.MatchInContext(context, cancellationToken) is not { } match
-            || !context.Options.Models.ContextProviders.Contains(method)
+            || SyntaxNameIndex.GetSimpleName(call) is not { } method
+            || UnboundNameMatcher.CreateIfEnabled(context, cancellationToken) is not { } match
+            || !context.Options.Models.DbContextProviderMethods.Contains(method)
         )
         {
             return null;
         }
 
-        var api = context.Options.Models.MethodsNamed(method)[0];
+        var api = context.Options.Models.GetMethodModels(method)[0];
         if (
-            !match.Names(api.Library.Packages, api.Library.Namespaces, call)
-            || NamesInCode.NamesInCompilation(context).MentionsAny(Spof2003Strategy.StrategyMethods, cancellationToken)
+            !match.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
+            || CompilationIdentifiers.Get(context).ContainsAny(ExecutionStrategyFinder.StrategyMethodNames, cancellationToken)
         )
         {
             return null;
         }
 
-        return ReportMissingRetry(operation, name, api.Server, [], context, cancellationToken);
+        return ReportMissingRetry(operation, contextName, api.Server, [], context, cancellationToken);
     }
 
     private RuleFinding? AnalyzeCall(
         IInvocationOperation call,
-        string? name,
+        string? contextName,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
         if (
-            context.Options.Models.Connection(call.TargetMethod)
-                is not { Server: { IsRelational: true } server, Receivers: ["DbContextOptionsBuilder" or "IServiceCollection"] }
-            || !HasAddress(call)
+            context.Options.Models.FindConnectionApi(call.TargetMethod)
+                is not {
+                    Server: { IsRelational: true } server,
+                    ReceiverTypeNames: ["DbContextOptionsBuilder" or "IServiceCollection"]
+                }
+            || !HasConnectionStringOrDataSource(call)
         )
         {
             return null;
         }
 
-        var retries = Spof2003Strategy.CallsForRetries(call, context, cancellationToken).ToList();
+        var retries = ExecutionStrategyFinder.FindStrategyCalls(call, context, cancellationToken).ToList();
         if (
             retries.Exists(retry => retry is not { TargetMethod.Name: "EnableRetryOnFailure" })
-            || (retries.Count == 0 && Spof2003Strategy.IsSetSeparately(call, context, cancellationToken))
+            || (retries.Count == 0 && ExecutionStrategyFinder.IsStrategySetSeparately(call, context, cancellationToken))
         )
         {
             return null;
         }
 
-        var address = ConnectionFacts.From(call, context, cancellationToken)?.Address;
-        var texts = new[] { address, address?.Otherwise }
+        var address = ConnectionExtractor.TryCreateFact(call, context, cancellationToken)?.Address;
+        var connectionStrings = new[] { address, address?.FallbackAddress }
             .OfType<AddressFact>()
-            .SelectMany(source => ConnectionValues.KnownConnectionStrings(source, context))
+            .SelectMany(source => ConnectionValues.GetKnownConnectionStrings(source, context))
             .Select(known => known.Text)
             .ToList();
         var hasHostList =
-            server == Server.PostgreSql && texts.Exists(text => EndpointParser.Parse(text, server.Text).Endpoints.Count > 1);
+            server == Server.PostgreSql
+            && connectionStrings.Exists(text => EndpointParser.Parse(text, server.ConnectionStringFormat).Endpoints.Count > 1);
         var finding = hasHostList
-            ? ReportHostList(call, name, server)
-            : ReportMissingRetry(call, name, server, retries!, context, cancellationToken);
-        finding = finding?.AlsoAt([.. retries.Select(retry => retry!.Syntax.GetLocation())]);
-        var isMinor = UnsetOnly.Covers(call) || (texts is [var only] && HasNoFailover(only, address!, server));
-        return isMinor ? finding?.AsInfo() : finding;
+            ? ReportHostList(call, contextName, server)
+            : ReportMissingRetry(call, contextName, server, retries!, context, cancellationToken);
+        finding = finding?.WithAdditionalLocations([.. retries.Select(retry => retry!.Syntax.GetLocation())]);
+        var isMinor =
+            DefaultAddressGuards.RunsOnlyIfUnset(call)
+            || (connectionStrings is [var only] && HasNoFailover(only, address!, server));
+        return isMinor ? finding?.WithInfoSeverity() : finding;
     }
 
     /// <summary>
     /// Returns true for a project template's default database, and for a hard-coded server on the local machine.
     /// </summary>
-    private static bool HasNoFailover(string text, AddressFact address, Server server) =>
-        DatabaseFile.IsTemplateDefault(text)
+    private static bool HasNoFailover(string connectionString, AddressFact address, Server server) =>
+        LocalDatabaseFileCheck.IsTemplateDefault(connectionString)
         || (
             address.Source == AddressSource.Literal
-            && EndpointParser.Parse(text, server.Text).Endpoints.All(e => SingleHost.IsLocal(e.Host))
+            && EndpointParser
+                .Parse(connectionString, server.ConnectionStringFormat)
+                .Endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host))
         );
 
     /// <summary>
     /// Reports an Npgsql host list without a custom strategy. Npgsql does not consider "no suitable host" transient (versions
     /// 8.0.11 to 10.0.3).
     /// </summary>
-    private RuleFinding ReportHostList(IInvocationOperation call, string? name, Server server) =>
-        Finding(
-                call.NameLocation(),
+    private RuleFinding ReportHostList(IInvocationOperation call, string? contextName, Server server) =>
+        CreateFinding(
+                call.GetNameLocation(),
                 "Set an execution strategy that derives from 'NpgsqlRetryingExecutionStrategy' and also retries an 'NpgsqlException' that is not a 'PostgresException'. "
                     + "'EnableRetryOnFailure' does not retry a connection to a list of hosts.",
-                name ?? "The DbContext",
+                contextName ?? "The DbContext",
                 "does not retry connections to its host list",
                 server.Product!,
                 "Use an execution strategy that retries NpgsqlException"
             )
-            .With(HostList, "true");
+            .WithProperty(HostListPropertyKey, "true");
 
     /// <summary>
     /// Reports a context that does not retry. If its strategy omits only the error for a lost connection, the finding is
@@ -189,14 +210,14 @@ internal sealed class Spof2003() : OperationRule(Rule)
     /// </summary>
     private RuleFinding? ReportMissingRetry(
         IOperation call,
-        string? name,
+        string? contextName,
         Server server,
         List<IInvocationOperation> retries,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var number = server.Driver?.UnlistedLoss?.ToString(CultureInfo.InvariantCulture);
+        var number = server.Driver?.UnretriedConnectionErrorNumber?.ToString(CultureInfo.InvariantCulture);
         var remedy = number is null ? "EnableRetryOnFailure()" : $"EnableRetryOnFailure(errorNumbersToAdd: new[] {{ {number} }})";
         if (retries.Count == 0)
         {
@@ -204,32 +225,34 @@ internal sealed class Spof2003() : OperationRule(Rule)
         }
 
         var omitsLostConnection =
-            retries.TrueForAll(retry => LostConnections.AreLeftOut(retry, server))
-            && !NamesInCode.NamesInCompilation(context).MentionsAny(WindowsHosting, cancellationToken);
-        return omitsLostConnection ? Report($"does not retry error {number} (connection lost on Linux)").AsInfo() : null;
+            retries.TrueForAll(retry => LostConnectionRetries.AreExcluded(retry, server))
+            && !CompilationIdentifiers.Get(context).ContainsAny(WindowsHostingMethodNames, cancellationToken);
+        return omitsLostConnection
+            ? Report($"does not retry error {number} (connection lost on Linux)").WithInfoSeverity()
+            : null;
 
         RuleFinding Report(string problem) =>
-            Finding(
-                    call.NameLocation(),
+            CreateFinding(
+                    call.GetNameLocation(),
                     $"Call '{remedy}' in the provider options. {TransactionAdvice}",
-                    name ?? "The DbContext",
+                    contextName ?? "The DbContext",
                     problem,
                     server.Product!,
                     "Call " + remedy
                 )
-                .With(ErrorNumber, number);
+                .WithProperty(ErrorNumberPropertyKey, number);
     }
 
     /// <summary>
     /// Returns true if the call passes a connection string or a data source. Otherwise the connection is created or configured
     /// elsewhere.
     /// </summary>
-    public static bool HasAddress(IInvocationOperation call) =>
-        (call.Arguments.Argument("connectionString") ?? call.Arguments.Argument("dataSource"))
+    public static bool HasConnectionStringOrDataSource(IInvocationOperation call) =>
+        (call.Arguments.FindArgument("connectionString") ?? call.Arguments.FindArgument("dataSource"))
             is { ConstantValue: not { HasValue: true, Value: null } };
 
     /// <summary>Returns true for a migration tool, which needs no retries because it is restarted when it fails.</summary>
-    private static bool IsMigrator(FactContext context) =>
+    private static bool IsMigrationProject(FactContext context) =>
         context.Compilation.AssemblyName is { } name
         && (
             name.IndexOf("Migrat", StringComparison.OrdinalIgnoreCase) >= 0

@@ -8,10 +8,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2004() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Run the transaction inside 'db.Database.CreateExecutionStrategy().ExecuteAsync'. The whole transaction is then retried as a unit.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2004",
         DiagnosticSeverity.Info,
         "Transaction runs outside the retrying execution strategy",
@@ -19,29 +19,29 @@ internal sealed class Spof2004() : OperationRule(Rule)
         "With EnableRetryOnFailure, a transaction must run inside the execution strategy."
     );
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.EntityFrameworkCore"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.EntityFrameworkCore"];
 
-    public override IReadOnlyList<string> Calls => ["BeginTransaction", "BeginTransactionAsync"];
+    public override IReadOnlyList<string> CalledMethodNames => ["BeginTransaction", "BeginTransactionAsync"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation call
-            || call.Receiver()?.Unwrapped()
+            || call.GetReceiver()?.UnwrapConversions()
                 is not IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: INamedTypeSymbol type }
             || !context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext")
-            || DevelopmentOnly.Covers(operation)
-            || RetryingContexts.ContextsInCompilation(context, cancellationToken).IsCertain(type) is not { } isCertain
-            || StrategyBlocks.BlocksInCompilation(context, cancellationToken).MayContain(operation)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || RetryingDbContexts.GetOrCreate(context, cancellationToken).IsRetryCertain(type) is not { } isCertain
+            || ExecutionStrategyScopes.GetOrCreate(context, cancellationToken).MayContain(operation)
         )
         {
             return null;
         }
 
-        return Finding(operation.NameLocation(), Fix, type.Name) with
+        return CreateFinding(operation.GetNameLocation(), FixText, type.Name) with
         {
             Severity = isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-            AdditionalLocations = RetryingContexts.ContextsInCompilation(context, cancellationToken).PlacesOf(type),
+            AdditionalLocations = RetryingDbContexts.GetOrCreate(context, cancellationToken).GetRetryLocations(type),
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "database")
                 .Add("clientName", type.Name),

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2005() : OperationRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2005",
         DiagnosticSeverity.Warning,
         "Server stores data in an embedded or attached database file",
@@ -16,115 +16,122 @@ internal sealed class Spof2005() : OperationRule(Rule)
         "An embedded database is a file on one machine, so it cannot fail over or be shared by replicas on other machines."
     );
 
-    private static readonly string[] EmbeddedProviders = ["UseSqlite", "UseInMemoryDatabase"];
+    private static readonly string[] EmbeddedProviderMethodNames = ["UseSqlite", "UseInMemoryDatabase"];
 
-    private static readonly string[] EmbeddedClients = ["SqliteConnection", "LiteDatabase"];
+    private static readonly string[] EmbeddedClientTypeNames = ["SqliteConnection", "LiteDatabase"];
 
-    public override IReadOnlyList<string> Calls => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
+    public override IReadOnlyList<string> CalledMethodNames => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
 
-    public override IReadOnlyList<string> Creations => ["SqliteConnection", "LiteDatabase", "SqlConnection"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["SqliteConnection", "LiteDatabase", "SqlConnection"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            AddressOf(operation, context, cancellationToken) is not var (address, isEmbedded)
+            FindDatabaseAddress(operation, context, cancellationToken) is not var (address, isEmbedded)
             || ConnectionValues.IsIgnored(address.Key, context)
         )
         {
             return null;
         }
 
-        var contextType = ConnectionNames.ContextType(operation, context);
+        var contextType = ConnectionNames.FindDbContextType(operation, context);
         if (
-            DevelopmentOnly.Covers(operation)
-            || SampleProjects.Is(context.Compilation)
-            || (address.IsThroughBuilder && SelectsMemoryMode(operation))
-            || IsOneOfSeveral(operation, context.Options.Models, cancellationToken)
-            || ((contextType ?? operation.EnclosingSymbol()?.ContainingType) is { } type && DatabaseFile.IsExpendable(type.Name))
+            DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || SampleProjects.IsSampleProject(context.Compilation)
+            || (address.IsPassedThroughBuilder && SelectsMemoryMode(operation))
+            || HasAlternativeProvider(operation, context.Options.Models, cancellationToken)
+            || (
+                (contextType ?? operation.GetEnclosingSymbol()?.ContainingType) is { } type
+                && LocalDatabaseFileCheck.IsExpendableDataName(type.Name)
+            )
         )
         {
             return null;
         }
 
-        var name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, Server.SqlServer, address);
+        var name = contextType?.Name ?? ConnectionNames.GetDisplayName(operation, Server.SqlServer, address);
         var driver = isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient;
         var displayName = name == Server.SqlServer.Name ? "The service" : name;
-        var use = ConnectionTexts.UseOf(driver, displayName, address, [], context);
-        var finding = ConnectionTexts.Judge(Rule, operation.NameLocation(), use, address, context);
-        if (isEmbedded && contextType is not null && !ConnectionValues.KnownConnectionStrings(address, context).Any())
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(driver, displayName, address, [], context);
+        var finding = ConnectionStringRuleEvaluator.Evaluate(Rule, operation.GetNameLocation(), use, address, context);
+        if (isEmbedded && contextType is not null && !ConnectionValues.GetKnownConnectionStrings(address, context).Any())
         {
             // An embedded provider always stores the data locally, even if the connection string is unknown.
-            finding = Finding(operation.NameLocation(), DatabaseFile.Fix, name, "a local database file")
-                .With("dependencyKind", "database")
-                .With("configKey", address.Key) with
+            finding = CreateFinding(operation.GetNameLocation(), LocalDatabaseFileCheck.Fix, name, "a local database file")
+                .WithProperty("dependencyKind", "database")
+                .WithProperty("configKey", address.Key) with
             {
                 Connection = finding?.Connection,
             };
         }
 
         var files = ConnectionValues
-            .KnownConnectionStrings(address, context)
-            .Select(value => SqliteText.File(value.Text))
+            .GetKnownConnectionStrings(address, context)
+            .Select(value => SqliteConnectionString.GetFilePath(value.Text))
             .Distinct()
             .ToList();
         var path = files is [{ } only] ? only : "";
-        return finding?.With("clientName", name).WithSeveralInstances("each has its own database file", path);
+        return finding?.WithProperty("clientName", name).WithMultiReplicaImpact("each has its own database file", path);
     }
 
-    private static (AddressFact Address, bool IsEmbedded)? AddressOf(
+    private static (AddressFact Address, bool IsEmbedded)? FindDatabaseAddress(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var (owner, arguments) = operation switch
+        var (declaringTypeName, arguments) = operation switch
         {
             IInvocationOperation call => (call.TargetMethod.ContainingType.Name, call.Arguments),
             IObjectCreationOperation creation => (creation.Type?.Name, creation.Arguments),
             _ => default,
         };
         if (
-            owner
+            declaringTypeName
             is "SqliteDbContextOptionsBuilderExtensions"
                 or "SqliteServiceCollectionExtensions"
                 or "SqliteConnection"
                 or "LiteDatabase"
         )
         {
-            return arguments.Argument("connectionString") is { Type.SpecialType: SpecialType.System_String } text
+            return arguments.FindArgument("connectionString") is { Type.SpecialType: SpecialType.System_String } text
                 ? (ValueFlow.ResolveAddress(text, context, cancellationToken), true)
                 : null;
         }
 
-        return ConnectionFacts.From(operation, context, cancellationToken) is { } fact && fact.Server == Server.SqlServer
+        return
+            ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is { } fact
+            && fact.Server == Server.SqlServer
             ? (fact.Address, false)
             : null;
     }
 
     private static bool SelectsMemoryMode(IOperation connection) =>
         connection
-            .Root()
+            .GetRootOperation()
             .Descendants()
             .Any(mode => mode is IFieldReferenceOperation { Field: { Name: "Memory", ContainingType.Name: "SqliteOpenMode" } });
 
     /// <summary>Returns true if the enclosing type or top-level program also uses another database provider.</summary>
-    private static bool IsOneOfSeveral(IOperation operation, LibraryModels models, CancellationToken cancellationToken)
+    private static bool HasAlternativeProvider(IOperation operation, LibraryModels models, CancellationToken cancellationToken)
     {
         var tree = operation.Syntax.SyntaxTree;
-        var names = TreeNames.NamesInFile(tree, cancellationToken);
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
         var scope = (operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? tree.GetRoot(cancellationToken)).Span;
-        var own = operation is IInvocationOperation call ? call.TargetMethod.Name : operation.Type?.Name;
+        var currentName = operation is IInvocationOperation call ? call.TargetMethod.Name : operation.Type?.Name;
         return models
-                .ContextProviders.Concat(EmbeddedProviders)
-                .Where(p => p != own)
+                .DbContextProviderMethods.Concat(EmbeddedProviderMethodNames)
+                .Where(p => p != currentName)
                 .Any(p =>
                     names
-                        .Calls(p)
+                        .GetCalls(p)
                         .Any(c => scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span))
                 )
             || models
-                .DatabaseClients.Concat(EmbeddedClients)
-                .Where(c => c != own)
-                .Any(t => names.Creations(t).Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span)));
+                .DatabaseClientTypes.Concat(EmbeddedClientTypeNames)
+                .Where(c => c != currentName)
+                .Any(t =>
+                    names.GetObjectCreations(t).Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span))
+                );
     }
 }

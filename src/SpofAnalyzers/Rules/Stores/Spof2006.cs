@@ -8,9 +8,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2006() : OperationRule(Rule)
 {
-    private const string Fix = "Use a database server. Use the in-memory provider only in development and tests.";
+    private const string FixText = "Use a database server. Use the in-memory provider only in development and tests.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2006",
         DiagnosticSeverity.Warning,
         "In-memory database provider in production code",
@@ -18,11 +18,14 @@ internal sealed class Spof2006() : OperationRule(Rule)
         "An in-memory database exists only as long as its process."
     );
 
-    public override IReadOnlyList<string> Calls => ["UseInMemoryDatabase", "UseSqlite"];
+    public override IReadOnlyList<string> CalledMethodNames => ["UseInMemoryDatabase", "UseSqlite"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation { TargetMethod: { } method } call || SampleProjects.Is(context.Compilation))
+        if (
+            operation is not IInvocationOperation { TargetMethod: { } method } call
+            || SampleProjects.IsSampleProject(context.Compilation)
+        )
         {
             return null;
         }
@@ -30,49 +33,53 @@ internal sealed class Spof2006() : OperationRule(Rule)
         var isMemory = method.ContainingType.Name switch
         {
             "InMemoryDbContextOptionsExtensions" => true,
-            "SqliteDbContextOptionsBuilderExtensions" => IsMemory(call, context, cancellationToken)
+            "SqliteDbContextOptionsBuilderExtensions" => UsesInMemorySqlite(call, context, cancellationToken)
                 && !HasOtherDatabase(context, cancellationToken),
             _ => false,
         };
         if (
             !isMemory
-            || DevelopmentOnly.Covers(operation)
-            || !UnconditionalCode.Contains(operation, context, cancellationToken)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || !UnconditionalCode.AlwaysRuns(operation, context, cancellationToken)
             || IsInUnusedContext(operation, context, cancellationToken)
         )
         {
             return null;
         }
 
-        var name = ConnectionNames.ContextType(operation, context)?.Name;
-        return Finding(operation.NameLocation(), Fix, name ?? "The DbContext")
-            .With("dependencyKind", "database")
-            .With("clientName", name);
+        var name = ConnectionNames.FindDbContextType(operation, context)?.Name;
+        return CreateFinding(operation.GetNameLocation(), FixText, name ?? "The DbContext")
+            .WithProperty("dependencyKind", "database")
+            .WithProperty("clientName", name);
     }
 
     /// <summary>Returns true for a self-configuring context that the project never references, and so exists for tests.</summary>
     private static bool IsInUnusedContext(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation.EnclosingSymbol()?.ContainingType is { } type
+        operation.GetEnclosingSymbol()?.ContainingType is { } type
         && type.GetMembers("OnConfiguring").Length > 0
         && !context.Compilation.SyntaxTrees.Any(tree =>
-            NameMentions
-                .MentionsOfName(type.Name, tree, cancellationToken)
+            IdentifierSearch
+                .FindIdentifiers(type.Name, tree, cancellationToken)
                 .Any(m => !type.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree && r.Span.Contains(m.Span)))
         );
 
     /// <summary>Returns true if the call's connection string, or that of its connection, selects an in-memory database.</summary>
-    private static bool IsMemory(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static bool UsesInMemorySqlite(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var text = call.Arguments.Argument("connectionString") ?? TextOf(call.Arguments.Argument("connection"));
-        return text is not null && ValueFlow.GetText(text, context, cancellationToken) is { } known && SqliteText.IsMemory(known);
+        var connectionString = call.Arguments.FindArgument("connectionString")
+            ?? FindConnectionStringArgument(call.Arguments.FindArgument("connection"));
+        return connectionString is not null
+            && ValueFlow.GetText(connectionString, context, cancellationToken) is { } known
+            && SqliteConnectionString.IsInMemory(known);
     }
 
-    private static IOperation? TextOf(IOperation? connection) =>
-        connection?.Core() switch
+    private static IOperation? FindConnectionStringArgument(IOperation? connection) =>
+        connection?.UnwrapConversionsAndAwaits() switch
         {
             ILocalReferenceOperation local
-                when LocalWrites.Single(local) is { } written && written.Core() is IObjectCreationOperation => TextOf(written),
-            IObjectCreationOperation { Type.Name: "SqliteConnection" } creation => creation.Arguments.Argument(
+                when LocalWrites.GetSingleValue(local) is { } written
+                    && written.UnwrapConversionsAndAwaits() is IObjectCreationOperation => FindConnectionStringArgument(written),
+            IObjectCreationOperation { Type.Name: "SqliteConnection" } creation => creation.Arguments.FindArgument(
                 "connectionString"
             ),
             _ => null,
@@ -82,7 +89,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
     private static bool HasOtherDatabase(FactContext context, CancellationToken cancellationToken)
     {
         var models = context.Options.Models;
-        string[] names = [.. models.ContextProviders, .. models.DatabaseClients, "NpgsqlDataSource", "LiteDatabase"];
-        return NamesInCode.NamesInCompilation(context).MentionsAny(names, cancellationToken);
+        string[] names = [.. models.DbContextProviderMethods, .. models.DatabaseClientTypes, "NpgsqlDataSource", "LiteDatabase"];
+        return CompilationIdentifiers.Get(context).ContainsAny(names, cancellationToken);
     }
 }

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2007() : OperationRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2007",
         DiagnosticSeverity.Warning,
         "MongoDB client is bound to one server",
@@ -16,32 +16,29 @@ internal sealed class Spof2007() : OperationRule(Rule)
         "A client that is bound to one server does not follow a replica set election."
     );
 
-    public override IReadOnlyList<string> Assemblies => ["MongoDB.Driver", "MongoDB.Driver.Core"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["MongoDB.Driver", "MongoDB.Driver.Core"];
 
-    public override IReadOnlyList<string> Creations => ["MongoClient"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["MongoClient"];
 
-    public override IReadOnlyList<string> Assignments => ["DirectConnection"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["DirectConnection"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
-            IObjectCreationOperation creation when context.Is(creation.Type, "MongoDB.Driver.MongoClient") => OfClient(
-                creation,
-                context,
-                cancellationToken
-            ),
+            IObjectCreationOperation creation when context.IsType(creation.Type, "MongoDB.Driver.MongoClient") =>
+                AnalyzeClientCreation(creation, context, cancellationToken),
             ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
-                when context.Is(target.Property.ContainingType, "MongoDB.Driver.MongoClientSettings")
-                    || context.Is(target.Property.ContainingType, "MongoDB.Driver.MongoUrlBuilder") => OfSetting(
-                assignment,
-                target,
-                context,
-                cancellationToken
-            ),
+                when context.IsType(target.Property.ContainingType, "MongoDB.Driver.MongoClientSettings")
+                    || context.IsType(target.Property.ContainingType, "MongoDB.Driver.MongoUrlBuilder") =>
+                AnalyzeDirectConnectionAssignment(assignment, target, context, cancellationToken),
             _ => null,
         };
 
-    private static RuleFinding? OfClient(
+    private static RuleFinding? AnalyzeClientCreation(
         IObjectCreationOperation creation,
         FactContext context,
         CancellationToken cancellationToken
@@ -49,24 +46,24 @@ internal sealed class Spof2007() : OperationRule(Rule)
     {
         if (
             creation.Arguments.Length == 0
-            || DevelopmentOnly.Covers(creation)
-            || Spof2007Address.AddressOfArgument(creation.Arguments[0].Value, context, cancellationToken) is not { } address
+            || DevelopmentOnlyCode.IsDevelopmentOnly(creation)
+            || MongoAddressResolver.ResolveArgument(creation.Arguments[0].Value, context, cancellationToken) is not { } address
             || ConnectionValues.IsIgnored(address.Key, context)
         )
         {
             return null;
         }
 
-        return ConnectionTexts.Judge(
+        return ConnectionStringRuleEvaluator.Evaluate(
             Rule,
-            creation.NameLocation(),
-            ConnectionTexts.UseOf(ConnectionDriver.Other, "", address, [], context),
+            creation.GetNameLocation(),
+            ConnectionStringRuleEvaluator.CreateConnectionUse(ConnectionDriver.Other, "", address, [], context),
             address,
             context
         );
     }
 
-    private RuleFinding? OfSetting(
+    private RuleFinding? AnalyzeDirectConnectionAssignment(
         ISimpleAssignmentOperation assignment,
         IPropertyReferenceOperation target,
         FactContext context,
@@ -74,10 +71,10 @@ internal sealed class Spof2007() : OperationRule(Rule)
     )
     {
         if (
-            assignment.Value.Core().ConstantValue is not { HasValue: true, Value: true }
-            || UnconditionalCode.IsChosen(assignment)
-            || DevelopmentOnly.Covers(assignment)
-            || assignment.Ancestors().Any(a => a is IForEachLoopOperation)
+            assignment.Value.UnwrapConversionsAndAwaits().ConstantValue is not { HasValue: true, Value: true }
+            || UnconditionalCode.IsConditional(assignment)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(assignment)
+            || assignment.GetAncestors().Any(a => a is IForEachLoopOperation)
         )
         {
             return null;
@@ -87,19 +84,21 @@ internal sealed class Spof2007() : OperationRule(Rule)
         var settings = target.Instance is IInstanceReferenceOperation ? assignment.Parent?.Parent : target.Instance;
         if (
             settings is not null
-            && Spof2007Address.OfSettings(settings, context, cancellationToken)
+            && MongoAddressResolver.ResolveSettings(settings, context, cancellationToken)
                 is { Source: AddressSource.Literal, Text: { } text }
-            && EndpointParser.Parse(text, ConnectionProvider.MongoDb).Endpoints.All(e => SingleHost.IsLocal(e.Host))
+            && EndpointParser
+                .Parse(text, ConnectionProvider.MongoDb)
+                .Endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host))
         )
         {
             return null;
         }
 
-        return Finding(
+        return CreateFinding(
                 assignment.Syntax.GetLocation(),
-                SingleHost.MongoFix,
+                SingleHostChecks.MongoFailoverAdvice,
                 "is bound to one server by 'DirectConnection = true'. It does not fail over if that server fails or steps down. Remove the setting and list the replica set members"
             )
-            .With("dependencyKind", "database");
+            .WithProperty("dependencyKind", "database");
     }
 }

@@ -9,7 +9,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2008() : OperationRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2008",
         DiagnosticSeverity.Warning,
         "Redis outage prevents startup",
@@ -17,20 +17,20 @@ internal sealed class Spof2008() : OperationRule(Rule)
         "By default, connecting throws if Redis is unavailable, which makes Redis a startup dependency of the service."
     );
 
-    public override IReadOnlyList<string> Assemblies => ["StackExchange.Redis"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["StackExchange.Redis"];
 
-    public override IReadOnlyList<string> Calls => ["Connect", "ConnectAsync"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Connect", "ConnectAsync"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation call
-            || !context.Is(call.TargetMethod.ContainingType, "StackExchange.Redis.ConnectionMultiplexer")
-            || ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
+            || !context.IsType(call.TargetMethod.ContainingType, "StackExchange.Redis.ConnectionMultiplexer")
+            || ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
             || fact.Options.Contains(ClientOptions.ConnectsLater)
             || fact.Options.Contains(ClientOptions.MayConnectLater)
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
-            || Spof2008Start.Consequence(call, context, cancellationToken) is not { } consequence
+            || RedisConnectFailureConsequences.DescribeConsequence(call, context, cancellationToken) is not { } consequence
             || CallProtection.MayBeHandled(operation, context, cancellationToken)
         )
         {
@@ -38,26 +38,26 @@ internal sealed class Spof2008() : OperationRule(Rule)
         }
 
         var use = new ConnectionUse(ConnectionDriver.Other, consequence, fact.Address.Key, [], [.. context.Options.AllowedHosts]);
-        var finding = ConnectionTexts
-            .Judge(Rule, fact.Location, use, fact.Address, context)
-            ?.With("dependencyKind", "cache")
-            .With("clientName", fact.Name);
+        var finding = ConnectionStringRuleEvaluator
+            .Evaluate(Rule, fact.Location, use, fact.Address, context)
+            ?.WithProperty("dependencyKind", "cache")
+            .WithProperty("clientName", fact.Name);
         if (
-            finding is { IsOpen: true }
-            && context.Configuration.GetLocalValues(fact.Address.Key!).ToList() is [var local, ..] values
+            finding is { DependsOnDeployment: true }
+            && context.Configuration.GetLoopbackValues(fact.Address.Key!).ToList() is [var local, ..] values
         )
         {
             // A deployment replaces the host in a development setting, but usually keeps its options.
-            var verdict = values.TrueForAll(value => use.Judge(Rule.Id, value, null) is not null)
-                ? use.Judge(Rule.Id, local, null)
+            var result = values.TrueForAll(value => use.Analyze(Rule.Id, value, null) is not null)
+                ? use.Analyze(Rule.Id, local, null)
                 : null;
-            return verdict is null
+            return result is null
                 ? finding
                 : finding with
                 {
-                    IsOpen = false,
+                    DependsOnDeployment = false,
                     Severity = DiagnosticSeverity.Warning,
-                    Fix = verdict.Fix,
+                    Fix = result.Fix,
                     Arguments = ImmutableArray.Create(fact.Address.Key!, consequence),
                 };
         }
@@ -69,21 +69,21 @@ internal sealed class Spof2008() : OperationRule(Rule)
 
         return finding with
         {
-            AdditionalLocations = Editable(call, fact) is { } fixLocation
+            AdditionalLocations = FindEditableLocation(call, fact) is { } fixLocation
                 ? ImmutableArray.Create(fixLocation)
                 : ImmutableArray<Location>.Empty,
         };
     }
 
     /// <summary>Returns the location of the connection string or options object that a code fix can edit, or null.</summary>
-    private static Location? Editable(IInvocationOperation call, ConnectionFact fact)
+    private static Location? FindEditableLocation(IInvocationOperation call, ConnectionFact fact)
     {
         if (call.Arguments.FirstOrDefault(a => a.Value.Type?.Name == "ConfigurationOptions") is not { } options)
         {
             return fact.Address.Location;
         }
 
-        var settings = ObjectSettings.SettingsOfObject(options.Value);
+        var settings = ObjectPropertyValues.FromExpression(options.Value);
         return settings["AbortOnConnectFail"] is not null
             ? null
             : settings.Origin switch

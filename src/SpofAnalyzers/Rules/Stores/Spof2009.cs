@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2009() : OperationRule(Rule)
 {
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2009",
         DiagnosticSeverity.Info,
         "Redis client has a single endpoint",
@@ -16,17 +16,17 @@ internal sealed class Spof2009() : OperationRule(Rule)
         "A Redis client with a single endpoint depends on that host to discover the others."
     );
 
-    public override IReadOnlyList<string> Assemblies => ["StackExchange.Redis"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["StackExchange.Redis"];
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         ["Connect", "ConnectAsync", "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache", "AddStackExchangeRedis"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
+            ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
             || fact.Server != Server.Redis
-            || fact.Options.Any(o => o == ClientOptions.HostList || RedisConnection.IsSentinel(o))
+            || fact.Options.Any(o => o == ClientOptions.HostList || RedisConfigurationChecks.IsSentinelOption(o))
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
         )
         {
@@ -39,13 +39,13 @@ internal sealed class Spof2009() : OperationRule(Rule)
             fact.Address.Key is null
             && addressLocation.SourceTree == operation.Syntax.SyntaxTree
             && !operation.Syntax.Span.Contains(addressLocation.SourceSpan);
-        var use = ConnectionTexts.UseOf(ConnectionDriver.Other, fact.Name, fact.Address, [], context);
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(ConnectionDriver.Other, fact.Name, fact.Address, [], context);
         var location = isOutsideCall ? addressLocation : fact.Location;
         var address = isOutsideCall ? fact.Address with { Location = fact.Location } : fact.Address;
-        return ConnectionTexts
-            .Judge(Rule, location, use, address, context)
-            ?.With("dependencyKind", "cache")
-            .With("clientName", fact.Name)
+        return ConnectionStringRuleEvaluator
+            .Evaluate(Rule, location, use, address, context)
+            ?.WithProperty("dependencyKind", "cache")
+            .WithProperty("clientName", fact.Name)
             .WarnIfInSettings();
     }
 }

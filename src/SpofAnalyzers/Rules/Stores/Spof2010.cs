@@ -3,12 +3,12 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF2010: Reports a Cosmos DB client that is limited to one endpoint and so cannot use other regions.</summary>
 internal sealed class Spof2010() : OperationRule(Rule)
 {
-    private const string Setting = "LimitToEndpoint";
+    private const string LimitToEndpointName = "LimitToEndpoint";
 
-    private const string Fix =
+    private const string FixText =
         "Remove the setting. List preferred regions if their order matters. Use the setting only for the emulator.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2010",
         DiagnosticSeverity.Warning,
         "Cosmos DB client is pinned to one region or endpoint",
@@ -16,41 +16,47 @@ internal sealed class Spof2010() : OperationRule(Rule)
         "A Cosmos DB client that is limited to its endpoint does not discover the account's other regions, so it cannot fail over."
     );
 
-    public override IReadOnlyList<string> Assignments => [Setting];
+    public override IReadOnlyList<string> AssignedMemberNames => [LimitToEndpointName];
 
-    public override IReadOnlyList<string> Calls => ["WithLimitToEndpoint", Setting];
+    public override IReadOnlyList<string> CalledMethodNames => ["WithLimitToEndpoint", LimitToEndpointName];
 
-    public override IReadOnlyList<string> Assemblies => ["Microsoft.Azure.Cosmos.Client", "Microsoft.EntityFrameworkCore.Cosmos"];
+    public override IReadOnlyList<string> TriggerAssemblies =>
+        ["Microsoft.Azure.Cosmos.Client", "Microsoft.EntityFrameworkCore.Cosmos"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (!IsLimit(operation, context) || DevelopmentOnly.Covers(operation) || IsForEmulator(operation, cancellationToken))
+        if (
+            !EnablesLimitToEndpoint(operation, context)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || IsForEmulator(operation, cancellationToken)
+        )
         {
             return null;
         }
 
-        return Finding(
-            operation is IInvocationOperation ? operation.NameLocation() : operation.Syntax.GetLocation(),
-            Fix,
-            Setting
+        return CreateFinding(
+            operation is IInvocationOperation ? operation.GetNameLocation() : operation.Syntax.GetLocation(),
+            FixText,
+            LimitToEndpointName
         );
     }
 
-    private static bool IsLimit(IOperation operation, FactContext context) =>
+    private static bool EnablesLimitToEndpoint(IOperation operation, FactContext context) =>
         operation switch
         {
-            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } => context.Is(
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } => context.IsType(
                 target.Property.ContainingType,
                 "Microsoft.Azure.Cosmos.CosmosClientOptions"
-            ) && IsTrue(value),
+            ) && IsConstantTrue(value),
             IInvocationOperation { TargetMethod: { ContainingType: var type }, Arguments: [{ Value: var value }] } => (
-                context.Is(type, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder")
-                || context.Is(type, "Microsoft.EntityFrameworkCore.Infrastructure.CosmosDbContextOptionsBuilder")
-            ) && IsTrue(value),
+                context.IsType(type, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder")
+                || context.IsType(type, "Microsoft.EntityFrameworkCore.Infrastructure.CosmosDbContextOptionsBuilder")
+            ) && IsConstantTrue(value),
             _ => false,
         };
 
-    private static bool IsTrue(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: true };
+    private static bool IsConstantTrue(IOperation value) =>
+        value.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: true };
 
     /// <summary>
     /// Returns true if the enclosing member mentions the emulator or the local machine, or the file customizes certificate
@@ -61,8 +67,8 @@ internal sealed class Spof2010() : OperationRule(Rule)
             .Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>()
             ?.ToFullString()
             .IndexOf("emulator", StringComparison.OrdinalIgnoreCase) >= 0
-        || NameMentions
-            .MentionsOfName("ServerCertificateCustomValidationCallback", operation.Syntax.SyntaxTree, cancellationToken)
+        || IdentifierSearch
+            .FindIdentifiers("ServerCertificateCustomValidationCallback", operation.Syntax.SyntaxTree, cancellationToken)
             .Any()
-        || ThisMachine.IsNamedAround(operation);
+        || LocalhostDetector.IsLocalhostInEnclosingMember(operation);
 }

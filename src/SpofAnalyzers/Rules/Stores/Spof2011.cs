@@ -4,15 +4,15 @@ namespace SpofAnalyzers.Rules;
 /// SPOF2011: Reports a search, graph or wide-column client that is configured with one node. When that node is down, the client
 /// fails or cannot start, even though the rest of the cluster is up.
 /// </summary>
-internal sealed class Spof2011() : OneEndpointRule(Rule)
+internal sealed class Spof2011() : SingleEndpointRule(Rule)
 {
-    private const string Fix = "List several nodes, or use a load-balanced name. The additional nodes must exist first.";
+    private const string FixText = "List several nodes, or use a load-balanced name. The additional nodes must exist first.";
 
-    private const string Pool = "List more nodes in a StaticNodePool or StaticConnectionPool";
+    private const string UseNodePoolAdvice = "List more nodes in a StaticNodePool or StaticConnectionPool";
 
-    private const string Hosts = "List more hosts";
+    private const string ListMoreHostsAdvice = "List more hosts";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2011",
         DiagnosticSeverity.Info,
         "Search, graph or wide-column client has a single node",
@@ -21,7 +21,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
     );
 
     /// <summary>The pool, settings and client types of search libraries. A plain address creates a single-node pool.</summary>
-    private static readonly string[] SearchClients =
+    private static readonly string[] SearchClientTypeNames =
     [
         "Elastic.Transport.SingleNodePool",
         "Elastic.Transport.StaticNodePool",
@@ -40,7 +40,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
         "OpenSearch.Client.ConnectionSettings",
     ];
 
-    public override IReadOnlyList<string> Assemblies =>
+    public override IReadOnlyList<string> TriggerAssemblies =>
         [
             "Elastic.Transport",
             "Elastic.Clients.Elasticsearch",
@@ -53,43 +53,39 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
             "Couchbase.NetClient",
         ];
 
-    public override IReadOnlyList<string> Creations { get; } = [.. SearchClients.Select(NameOf).Distinct(StringComparer.Ordinal)];
+    public override IReadOnlyList<string> CreatedTypeNames { get; } =
+    [.. SearchClientTypeNames.Select(GetSimpleTypeName).Distinct(StringComparer.Ordinal)];
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         ["Driver", "AddContactPoint", "AddContactPoints", "ConnectAsync", "WithConnectionString"];
 
-    public override IReadOnlyList<string> Assignments => ["ConnectionString"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["ConnectionString"];
 
     protected override string DependencyKind => "database";
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
-            IObjectCreationOperation creation when Array.Exists(SearchClients, c => context.Is(creation.Type, c)) => OfSearch(
-                creation,
-                context,
-                cancellationToken
-            ),
-            IInvocationOperation call when context.Is(call.TargetMethod.ContainingType, "Neo4j.Driver.GraphDatabase") => OfGraph(
-                call,
-                context,
-                cancellationToken
-            ),
-            IInvocationOperation call when context.Is(call.TargetMethod.ContainingType, "Cassandra.Builder") => OfContactPoint(
-                call,
-                context,
-                cancellationToken
-            ),
+            IObjectCreationOperation creation when Array.Exists(SearchClientTypeNames, c => context.IsType(creation.Type, c)) =>
+                AnalyzeSearchClientCreation(creation, context, cancellationToken),
+            IInvocationOperation call when context.IsType(call.TargetMethod.ContainingType, "Neo4j.Driver.GraphDatabase") =>
+                AnalyzeNeo4jDriver(call, context, cancellationToken),
+            IInvocationOperation call when context.IsType(call.TargetMethod.ContainingType, "Cassandra.Builder") =>
+                AnalyzeCassandraContactPoint(call, context, cancellationToken),
             IInvocationOperation call
-                when context.Is(call.TargetMethod.ContainingType, "Couchbase.Cluster")
-                    || context.Is(call.TargetMethod.ContainingType, CouchbaseOptions) => OfCouchbase(
+                when context.IsType(call.TargetMethod.ContainingType, "Couchbase.Cluster")
+                    || context.IsType(call.TargetMethod.ContainingType, CouchbaseOptionsTypeName) => AnalyzeCouchbaseConnection(
                 call,
-                call.Arguments.Argument("connectionString"),
+                call.Arguments.FindArgument("connectionString"),
                 context,
                 cancellationToken
             ),
             ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
-                when context.Is(target.Property.ContainingType, CouchbaseOptions) => OfCouchbase(
+                when context.IsType(target.Property.ContainingType, CouchbaseOptionsTypeName) => AnalyzeCouchbaseConnection(
                 assignment,
                 assignment.Value,
                 context,
@@ -98,25 +94,29 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
             _ => null,
         };
 
-    private const string CouchbaseOptions = "Couchbase.ClusterOptions";
+    private const string CouchbaseOptionsTypeName = "Couchbase.ClusterOptions";
 
-    private RuleFinding? OfSearch(IObjectCreationOperation creation, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeSearchClientCreation(
+        IObjectCreationOperation creation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var nodes = creation
-            .Arguments.FirstOrDefault(a => a.ArgumentKind != ArgumentKind.DefaultValue && IsAddress(a.Parameter?.Type))
+            .Arguments.FirstOrDefault(a => a.ArgumentKind != ArgumentKind.DefaultValue && IsUriOrUriCollection(a.Parameter?.Type))
             ?.Value;
         return nodes is null
             ? null
-            : Knows(
+            : CreateSingleEndpointFinding(
                 creation,
-                Read(nodes, ConnectionProvider.Unknown, context, cancellationToken),
-                Fix,
+                ReadSingleMember(nodes, ConnectionProvider.Unknown, context, cancellationToken),
+                FixText,
                 creation.Type!.Name,
-                Pool
+                UseNodePoolAdvice
             );
     }
 
-    private static bool IsAddress(ITypeSymbol? type) =>
+    private static bool IsUriOrUriCollection(ITypeSymbol? type) =>
         type switch
         {
             INamedTypeSymbol { TypeArguments: [{ Name: "Uri" }] } => true,
@@ -125,54 +125,76 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
         };
 
     /// <summary>Reports a <c>bolt://</c> address, which stays with one server. <c>neo4j://</c> discovers the others.</summary>
-    private RuleFinding? OfGraph(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Arguments.Argument("uri") is { } uri
-        && Read(uri, ConnectionProvider.Unknown, context, cancellationToken) is { Endpoint.Scheme: { } scheme } one
+    private RuleFinding? AnalyzeNeo4jDriver(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        call.Arguments.FindArgument("uri") is { } uri
+        && ReadSingleMember(uri, ConnectionProvider.Unknown, context, cancellationToken)
+            is { Endpoint.Scheme: { } scheme } endpoint
         && scheme.StartsWith("bolt", StringComparison.Ordinal)
-            ? Knows(call, one, Fix, "The Neo4j driver", "Use 'neo4j://' instead of 'bolt://' to discover the other members")
+            ? CreateSingleEndpointFinding(
+                call,
+                endpoint,
+                FixText,
+                "The Neo4j driver",
+                "Use 'neo4j://' instead of 'bolt://' to discover the other members"
+            )
             : null;
 
     /// <summary>Reports a single Cassandra contact point, unless the enclosing member adds another one.</summary>
-    private RuleFinding? OfContactPoint(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? AnalyzeCassandraContactPoint(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (
             !call.TargetMethod.Name.StartsWith("AddContactPoint", StringComparison.Ordinal)
             || call.Arguments is not [{ Value: var points }]
-            || Read(points, ConnectionProvider.Unknown, context, cancellationToken) is not { } one
+            || ReadSingleMember(points, ConnectionProvider.Unknown, context, cancellationToken) is not { } endpoint
         )
         {
             return null;
         }
 
-        var isOnly = !call.Root()
+        var isOnlyContactPoint = !call.GetRootOperation()
             .Descendants()
             .OfType<IInvocationOperation>()
             .Any(c => c != call && c.TargetMethod.Name is "AddContactPoint" or "AddContactPoints");
-        return isOnly ? Knows(call, one, Fix, "The Cassandra cluster", "Add more contact points") : null;
+        return isOnlyContactPoint
+            ? CreateSingleEndpointFinding(call, endpoint, FixText, "The Cassandra cluster", "Add more contact points")
+            : null;
     }
 
     /// <summary>
     /// Reports a single Couchbase node. A host name without a port is skipped unless it is numbered, because it may be a DNS
     /// record that lists all nodes.
     /// </summary>
-    private RuleFinding? OfCouchbase(
+    private RuleFinding? AnalyzeCouchbaseConnection(
         IOperation operation,
-        IOperation? text,
+        IOperation? connectionString,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        if (text is null || Read(text, ConnectionProvider.Unknown, context, cancellationToken) is not { } node)
+        if (
+            connectionString is null
+            || ReadSingleMember(connectionString, ConnectionProvider.Unknown, context, cancellationToken) is not { } node
+        )
         {
             return null;
         }
 
         var isSingleMachine =
             node.Endpoint.Port is not null
-            || HostClassifier.ParseAddress(node.Host) is not null
-            || HostClassifier.IsNumbered(node.Host);
-        return isSingleMachine ? Knows(operation, node, Fix, "The Couchbase cluster", Hosts) : null;
+            || HostClassifier.ParseIpAddress(node.Host) is not null
+            || HostClassifier.HasInstanceNumber(node.Host);
+        return isSingleMachine
+            ? CreateSingleEndpointFinding(operation, node, FixText, "The Couchbase cluster", ListMoreHostsAdvice)
+            : null;
     }
 
-    private static string NameOf(string metadataName) => metadataName.Substring(metadataName.LastIndexOf('.') + 1);
+    private static string GetSimpleTypeName(string metadataName) => metadataName.Substring(metadataName.LastIndexOf('.') + 1);
 }

@@ -3,10 +3,10 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF2012: Reports a topic, stream or keyspace that keeps its data on only one node of a cluster.</summary>
 internal sealed class Spof2012() : OperationRule(Rule)
 {
-    private const string Stream = "NATS.Client.JetStream.Models.StreamConfig";
-    private const string Fix = "Use three replicas.";
+    private const string StreamConfigTypeName = "NATS.Client.JetStream.Models.StreamConfig";
+    private const string FixText = "Use three replicas.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2012",
         DiagnosticSeverity.Warning,
         "Topic, stream or keyspace has a single replica",
@@ -14,29 +14,37 @@ internal sealed class Spof2012() : OperationRule(Rule)
         "A topic, stream or keyspace with one replica depends on a single node, regardless of the size of the cluster."
     );
 
-    public override IReadOnlyList<string> Assignments => ["ReplicationFactor", "NumReplicas"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["ReplicationFactor", "NumReplicas"];
 
-    public override IReadOnlyList<string> Creations => ["StreamConfig"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["StreamConfig"];
 
-    public override IReadOnlyList<string> Calls => ["CreateSimpleStrategyReplicationProperty"];
+    public override IReadOnlyList<string> CalledMethodNames => ["CreateSimpleStrategyReplicationProperty"];
 
-    public override IReadOnlyList<string> Assemblies => ["Confluent.Kafka", "NATS.Client.JetStream", "Cassandra"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Confluent.Kafka", "NATS.Client.JetStream", "Cassandra"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         operation switch
         {
             ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-                when IsOne(value) && Kept(target, context) is { } kept => Report(value, target.Property.Name, kept)
-                ?.With("server", (kept == "topic" ? Server.Kafka : Server.Nats).Name)
-                .With("destination", NameOf(MadeBy(target), context, cancellationToken)),
+                when IsConstantOne(value) && GetResourceKind(target, context) is { } resourceKind => CreateSingleReplicaFinding(
+                value,
+                target.Property.Name,
+                resourceKind
+            )
+                ?.WithProperty("server", (resourceKind == "topic" ? Server.Kafka : Server.Nats).Name)
+                .WithProperty("destination", GetResourceName(GetConfiguredObject(target), context, cancellationToken)),
 
             // A JetStream stream has one replica by default. That is not an explicit choice, so the finding is informational.
             IObjectCreationOperation creation
-                when context.Is(creation.Type, Stream)
-                    && !CallSearch.Mentions(context, cancellationToken, "NumReplicas")
-                    && Report(creation, "NumReplicas", "stream") is { } finding => finding
-                .With("server", Server.Nats.Name)
-                .With("destination", NameOf(creation, context, cancellationToken)) with
+                when context.IsType(creation.Type, StreamConfigTypeName)
+                    && !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "NumReplicas")
+                    && CreateSingleReplicaFinding(creation, "NumReplicas", "stream") is { } finding => finding
+                .WithProperty("server", Server.Nats.Name)
+                .WithProperty("destination", GetResourceName(creation, context, cancellationToken)) with
             {
                 Severity = DiagnosticSeverity.Info,
             },
@@ -44,38 +52,42 @@ internal sealed class Spof2012() : OperationRule(Rule)
             {
                 TargetMethod: { Name: var name, ContainingType: { Name: "ReplicationStrategies" } type },
                 Arguments: [{ Value: var value }]
-            } when type.IsInNamespace("Cassandra") && IsOne(value) => Report(value, name, "keyspace"),
+            } when type.IsInNamespace("Cassandra") && IsConstantOne(value) => CreateSingleReplicaFinding(value, name, "keyspace"),
             _ => null,
         };
 
-    private RuleFinding? Report(IOperation value, string setting, string kept) =>
-        DevelopmentOnly.Covers(value) || ThisMachine.IsNamedAround(value)
+    private RuleFinding? CreateSingleReplicaFinding(IOperation value, string setting, string resourceKind) =>
+        DevelopmentOnlyCode.IsDevelopmentOnly(value) || LocalhostDetector.IsLocalhostInEnclosingMember(value)
             ? null
-            : Finding(value.Syntax.GetLocation(), Fix, setting, kept);
+            : CreateFinding(value.Syntax.GetLocation(), FixText, setting, resourceKind);
 
-    private static IOperation? MadeBy(IPropertyReferenceOperation target) =>
+    private static IOperation? GetConfiguredObject(IPropertyReferenceOperation target) =>
         target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance;
 
-    private static string? NameOf(IOperation? creation, FactContext context, CancellationToken cancellationToken) =>
-        creation is { } made
-        && ObjectSettings.SettingsOfObject(made) is var settings
-        && (settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.Argument("name")) is { } name
+    private static string? GetResourceName(IOperation? creation, FactContext context, CancellationToken cancellationToken) =>
+        creation is { } configuredObject
+        && ObjectPropertyValues.FromExpression(configuredObject) is var settings
+        && (settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.FindArgument("name")) is { } name
             ? ValueFlow.GetText(name, context, cancellationToken)
             : null;
 
-    private static bool IsOne(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: (short)1 or 1 or 1L };
+    private static bool IsConstantOne(IOperation value) =>
+        value.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: (short)1 or 1 or 1L };
 
-    private static string? Kept(IPropertyReferenceOperation target, FactContext context)
+    private static string? GetResourceKind(IPropertyReferenceOperation target, FactContext context)
     {
-        if (context.Is(target.Property.ContainingType, "Confluent.Kafka.Admin.TopicSpecification"))
+        if (context.IsType(target.Property.ContainingType, "Confluent.Kafka.Admin.TopicSpecification"))
         {
             return AssignsReplicas(target) ? null : "topic";
         }
 
-        return context.Is(target.Property.ContainingType, Stream) ? "stream" : null;
+        return context.IsType(target.Property.ContainingType, StreamConfigTypeName) ? "stream" : null;
     }
 
     /// <summary>Returns true if the code uses <c>ReplicasAssignments</c>, which overrides the replication factor.</summary>
     private static bool AssignsReplicas(IOperation target) =>
-        target.Root().Descendants().Any(o => o is IPropertyReferenceOperation { Property.Name: "ReplicasAssignments" });
+        target
+            .GetRootOperation()
+            .Descendants()
+            .Any(o => o is IPropertyReferenceOperation { Property.Name: "ReplicasAssignments" });
 }

@@ -6,11 +6,12 @@ namespace SpofAnalyzers.Rules;
 /// SPOF2013: Reports a client that is configured with one broker of a cluster. It cannot connect while that broker is
 /// unavailable, even though the others also hold the queues and topics. SPOF1005 covers NATS.
 /// </summary>
-internal sealed class Spof2013() : OneEndpointRule(Rule)
+internal sealed class Spof2013() : SingleEndpointRule(Rule)
 {
-    private const string Fix = "List the other brokers, or use a load-balanced name. The additional brokers must exist first.";
+    private const string FixText =
+        "List the other brokers, or use a load-balanced name. The additional brokers must exist first.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2013",
         DiagnosticSeverity.Info,
         "Message broker client has a single broker",
@@ -18,77 +19,85 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
         "A client that is configured with one broker depends on it to connect, even if the cluster has other brokers."
     );
 
-    public override IReadOnlyList<string> Assemblies =>
+    public override IReadOnlyList<string> TriggerAssemblies =>
         ["RabbitMQ.Client", "MassTransit.RabbitMqTransport", "Confluent.Kafka", "MQTTnet"];
 
-    public override IReadOnlyList<string> Creations => ["ConnectionFactory"];
+    public override IReadOnlyList<string> CreatedTypeNames => ["ConnectionFactory"];
 
-    public override IReadOnlyList<string> Calls => ["Host", "WithTcpServer", "WithConnectionUri"];
+    public override IReadOnlyList<string> CalledMethodNames => ["Host", "WithTcpServer", "WithConnectionUri"];
 
-    public override IReadOnlyList<string> Assignments => ["BootstrapServers"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["BootstrapServers"];
 
     protected override string DependencyKind => "broker";
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        FindSingleBroker(operation, context, cancellationToken)?.WarnIfInSettings();
+    public override RuleFinding? AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => FindSingleBroker(operation, context, cancellationToken)?.WarnIfInSettings();
 
     private RuleFinding? FindSingleBroker(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
         {
-            IObjectCreationOperation creation => OfRabbit(
+            IObjectCreationOperation creation => AnalyzeRabbitMqConnection(
                 creation,
                 "The RabbitMQ client",
                 "Pass a list of hosts to CreateConnectionAsync",
                 context,
                 cancellationToken
             ),
-            IInvocationOperation { TargetMethod.Name: "Host" } call => NamesNodes(call, context, cancellationToken)
+            IInvocationOperation { TargetMethod.Name: "Host" } call => MayConfigureClusterNodes(call, context, cancellationToken)
                 ? null
-                : OfRabbit(call, "The bus", "List the nodes with UseCluster", context, cancellationToken),
-            IInvocationOperation call when IsMqtt(call.TargetMethod.ContainingType) => OfMqtt(call, context, cancellationToken),
-            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
-                when context.Is(target.Property.ContainingType, "Confluent.Kafka.ClientConfig") => Knows(
-                assignment,
-                Read(assignment.Value, ConnectionProvider.Kafka, context, cancellationToken),
-                Fix,
-                "The Kafka client",
-                "List more bootstrap servers"
+                : AnalyzeRabbitMqConnection(call, "The bus", "List the nodes with UseCluster", context, cancellationToken),
+            IInvocationOperation call when IsMqttOptionsBuilder(call.TargetMethod.ContainingType) => AnalyzeMqttServer(
+                call,
+                context,
+                cancellationToken
             ),
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
+                when context.IsType(target.Property.ContainingType, "Confluent.Kafka.ClientConfig") =>
+                CreateSingleEndpointFinding(
+                    assignment,
+                    ReadSingleMember(assignment.Value, ConnectionProvider.Kafka, context, cancellationToken),
+                    FixText,
+                    "The Kafka client",
+                    "List more bootstrap servers"
+                ),
             _ => null,
         };
 
-    private RuleFinding? OfRabbit(
+    private RuleFinding? AnalyzeRabbitMqConnection(
         IOperation operation,
-        string client,
+        string clientName,
         string remedy,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
         if (
-            ConnectionFacts.From(operation, context, cancellationToken) is not { } fact
+            ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { } fact
             || fact.Server != Server.RabbitMq
             || fact.Options.Contains(ClientOptions.HostList)
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
-            || (operation is IObjectCreationOperation && BrokerLists.ListsInCompilation(context, cancellationToken).AreUsed)
+            || (operation is IObjectCreationOperation && RabbitMqHostLists.GetOrCreate(context, cancellationToken).IsAnyUsed)
         )
         {
             return null;
         }
 
-        foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(fact.Address, context))
+        foreach (var (text, source) in ConnectionValues.GetKnownConnectionStrings(fact.Address, context))
         {
             if (
                 EndpointParser.Parse(text, ConnectionProvider.RabbitMq).Endpoints is [var broker]
-                && ConnectionValues.IsMember(broker.Host, context)
+                && ConnectionValues.IsClusterMember(broker.Host, context)
             )
             {
-                var places = source is null ? ImmutableArray<Location>.Empty : ImmutableArray.Create(source.Location);
-                return Knows(
+                var settingLocations = source is null ? ImmutableArray<Location>.Empty : ImmutableArray.Create(source.Location);
+                return CreateSingleEndpointFinding(
                     operation,
-                    new OneOfList(broker, fact.Address.Location, places, fact.Address.Key),
-                    Fix,
-                    client,
+                    new SingleEndpointList(broker, fact.Address.Location, settingLocations, fact.Address.Key),
+                    FixText,
+                    clientName,
                     remedy
                 );
             }
@@ -98,27 +107,32 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
     }
 
     /// <summary>Returns true if the host configuration delegate calls <c>UseCluster</c>, or if its body is unavailable.</summary>
-    private static bool NamesNodes(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+    private static bool MayConfigureClusterNodes(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         call.Arguments.Any(a =>
             a.ArgumentKind != ArgumentKind.DefaultValue
             && a.Parameter?.Type.TypeKind == TypeKind.Delegate
-            && SourceBodies
-                .BodiesInCompilation(context)
-                .OfDelegate(a.Value, cancellationToken)
+            && SourceOperations
+                .Get(context)
+                .GetDelegateBody(a.Value, cancellationToken)
                 ?.Descendants()
                 .OfType<IInvocationOperation>()
                 .Any(c => c.TargetMethod.Name == "UseCluster") != false
         );
 
-    private static bool IsMqtt(INamedTypeSymbol type) => type.Name == "MqttClientOptionsBuilder" && type.IsInNamespace("MQTTnet");
+    private static bool IsMqttOptionsBuilder(INamedTypeSymbol type) =>
+        type.Name == "MqttClientOptionsBuilder" && type.IsInNamespace("MQTTnet");
 
-    private RuleFinding? OfMqtt(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+    private RuleFinding? AnalyzeMqttServer(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments is [{ Value: var server, Parameter.Type: { } type }, ..]
         && (type.SpecialType == SpecialType.System_String || type.Name == "Uri")
-            ? Knows(
+            ? CreateSingleEndpointFinding(
                 call,
-                Read(server, ConnectionProvider.Unknown, context, cancellationToken),
-                Fix,
+                ReadSingleMember(server, ConnectionProvider.Unknown, context, cancellationToken),
+                FixText,
                 "The MQTT client",
                 "Try another broker in the reconnect loop"
             )

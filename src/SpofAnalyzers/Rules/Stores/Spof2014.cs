@@ -6,10 +6,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2014() : OperationRule(Rule)
 {
-    private const string Fix = "Remove the setting. The client then reconnects automatically.";
+    private const string FixText = "Remove the setting. The client then reconnects automatically.";
 
     /// <summary>The names that indicate that the code reconnects or registers its consumers again on its own.</summary>
-    private static readonly string[] OwnRecovery =
+    private static readonly string[] CustomRecoveryIndicatorNames =
     [
         "ConnectionShutdown",
         "ConnectionShutdownAsync",
@@ -24,9 +24,9 @@ internal sealed class Spof2014() : OperationRule(Rule)
         "RecoverySucceededAsync",
     ];
 
-    private static readonly string[] Opening = ["CreateConnection", "CreateConnectionAsync"];
+    private static readonly string[] CreateConnectionMethodNames = ["CreateConnection", "CreateConnectionAsync"];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2014",
         DiagnosticSeverity.Warning,
         "Broker connection recovery is disabled",
@@ -34,17 +34,18 @@ internal sealed class Spof2014() : OperationRule(Rule)
         "Without connection recovery, a short broker outage lasts until the client's process restarts."
     );
 
-    public override IReadOnlyList<string> Assignments =>
+    public override IReadOnlyList<string> AssignedMemberNames =>
         ["AutomaticRecoveryEnabled", "TopologyRecoveryEnabled", "MaxReconnectRetry"];
 
-    public override IReadOnlyList<string> Assemblies => ["RabbitMQ.Client", "NATS.Client.Core"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["RabbitMQ.Client", "NATS.Client.Core"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-            || Loss(target.Property, value.Core().ConstantValue, context) is not { } consequence
-            || DevelopmentOnly.Covers(operation)
+            || DescribeConsequence(target.Property, value.UnwrapConversionsAndAwaits().ConstantValue, context)
+                is not { } consequence
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
         )
         {
             return null;
@@ -52,33 +53,39 @@ internal sealed class Spof2014() : OperationRule(Rule)
 
         var tree = operation.Syntax.SyntaxTree;
         var reconnectsManually =
-            OwnRecovery.Any(n => NameMentions.MentionsOfName(n, tree, cancellationToken).Any())
-            || OpeningFiles(tree, context, cancellationToken).Any(t => IsOpenedForOneTask(t, cancellationToken));
-        return reconnectsManually ? null : Finding(operation.Syntax.GetLocation(), Fix, target.Property.Name, consequence);
+            CustomRecoveryIndicatorNames.Any(n => IdentifierSearch.FindIdentifiers(n, tree, cancellationToken).Any())
+            || FindFilesThatOpenConnections(tree, context, cancellationToken)
+                .Any(t => OpensConnectionPerTask(t, cancellationToken));
+        return reconnectsManually
+            ? null
+            : CreateFinding(operation.Syntax.GetLocation(), FixText, target.Property.Name, consequence);
     }
 
     /// <summary>Returns the file with the setting if it opens connections; otherwise, all files that open connections.</summary>
-    private static IEnumerable<SyntaxTree> OpeningFiles(
-        SyntaxTree own,
+    private static IEnumerable<SyntaxTree> FindFilesThatOpenConnections(
+        SyntaxTree settingFile,
         FactContext context,
         CancellationToken cancellationToken
-    ) => Opens(own, cancellationToken) ? [own] : context.Compilation.SyntaxTrees.Where(t => Opens(t, cancellationToken));
+    ) =>
+        OpensConnection(settingFile, cancellationToken)
+            ? [settingFile]
+            : context.Compilation.SyntaxTrees.Where(t => OpensConnection(t, cancellationToken));
 
-    private static bool Opens(SyntaxTree tree, CancellationToken cancellationToken) =>
-        Opening.Any(TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention)
-        && Opening.SelectMany(TreeNames.NamesInFile(tree, cancellationToken).Calls).Any();
+    private static bool OpensConnection(SyntaxTree tree, CancellationToken cancellationToken) =>
+        CreateConnectionMethodNames.Any(FileWordFilter.Get(tree, cancellationToken).MayMention)
+        && CreateConnectionMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls).Any();
 
     /// <summary>Returns true if the file opens a new connection for each task, either in a loop or in a using scope.</summary>
-    private static bool IsOpenedForOneTask(SyntaxTree tree, CancellationToken cancellationToken) =>
-        Opening
-            .SelectMany(TreeNames.NamesInFile(tree, cancellationToken).Calls)
+    private static bool OpensConnectionPerTask(SyntaxTree tree, CancellationToken cancellationToken) =>
+        CreateConnectionMethodNames
+            .SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
             .Any(call =>
             {
-                var around = call.Ancestors().TakeWhile(n => n is not MemberDeclarationSyntax).ToArray();
-                var isClosed = around.Any(n =>
+                var ancestors = call.Ancestors().TakeWhile(n => n is not MemberDeclarationSyntax).ToArray();
+                var isClosed = ancestors.Any(n =>
                     n is UsingStatementSyntax or LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 }
                 );
-                return (around.Any(IsLoop) && !IsTriedAtStart(call, around, tree, cancellationToken))
+                return (ancestors.Any(IsLoop) && !IsInitialConnectRetryLoop(call, ancestors, tree, cancellationToken))
                     || (isClosed && call.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().Any(IsLoop) == false);
             });
 
@@ -86,31 +93,31 @@ internal sealed class Spof2014() : OperationRule(Rule)
     /// Returns true if the loop returns the first connection that succeeds and its method is not itself called in a loop. Such a
     /// loop does not reconnect later.
     /// </summary>
-    private static bool IsTriedAtStart(
+    private static bool IsInitialConnectRetryLoop(
         SyntaxNode call,
-        IReadOnlyCollection<SyntaxNode> around,
+        IReadOnlyCollection<SyntaxNode> ancestors,
         SyntaxTree tree,
         CancellationToken cancellationToken
     ) =>
-        around.Any(n => n is ReturnStatementSyntax)
+        ancestors.Any(n => n is ReturnStatementSyntax)
         && call.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { Identifier.ValueText: var method }
-        && !TreeNames
-            .NamesInFile(tree, cancellationToken)
-            .Calls(method)
+        && !SyntaxNameIndex
+            .Get(tree, cancellationToken)
+            .GetCalls(method)
             .Any(c => c.Ancestors().TakeWhile(n => n is not MemberDeclarationSyntax).Any(IsLoop));
 
     private static bool IsLoop(SyntaxNode node) => node is WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax;
 
-    private static string? Loss(IPropertySymbol property, Optional<object?> value, FactContext context) =>
+    private static string? DescribeConsequence(IPropertySymbol property, Optional<object?> value, FactContext context) =>
         value switch
         {
-            { HasValue: true, Value: false } when context.Is(property.ContainingType, "RabbitMQ.Client.ConnectionFactory") =>
+            { HasValue: true, Value: false } when context.IsType(property.ContainingType, "RabbitMQ.Client.ConnectionFactory") =>
                 property.Name == "AutomaticRecoveryEnabled"
                     ? "stays disconnected"
                     : "reconnects without its queues and consumers",
             { HasValue: true, Value: 0 }
-                when property.Name == "MaxReconnectRetry" && context.Is(property.ContainingType, "NATS.Client.Core.NatsOpts") =>
-                "stays disconnected",
+                when property.Name == "MaxReconnectRetry"
+                    && context.IsType(property.ContainingType, "NATS.Client.Core.NatsOpts") => "stays disconnected",
             _ => null,
         };
 }

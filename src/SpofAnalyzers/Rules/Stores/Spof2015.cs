@@ -7,11 +7,11 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2015() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Declare a durable quorum queue. Set the argument 'x-queue-type' to 'quorum'. The type of an existing queue cannot be changed in place.";
 
     /// <summary>The words that identify queues whose messages do not need to survive a failure.</summary>
-    private static readonly string[] Aside =
+    private static readonly string[] IgnoredQueueWords =
     [
         "reply",
         "replies",
@@ -25,7 +25,7 @@ internal sealed class Spof2015() : OperationRule(Rule)
         "test",
     ];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2015",
         DiagnosticSeverity.Warning,
         "Work queue is not durable or not replicated",
@@ -33,69 +33,71 @@ internal sealed class Spof2015() : OperationRule(Rule)
         "A work queue that is stored on one broker node becomes unavailable or loses its messages when that node fails."
     );
 
-    public override IReadOnlyList<string> Calls => ["QueueDeclare", "QueueDeclareAsync"];
+    public override IReadOnlyList<string> CalledMethodNames => ["QueueDeclare", "QueueDeclareAsync"];
 
-    public override IReadOnlyList<string> Assemblies => ["RabbitMQ.Client"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["RabbitMQ.Client"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation call
             || !call.TargetMethod.ContainingType.IsInNamespace("RabbitMQ")
             || FindQueueName(call, context, cancellationToken) is not { Length: > 0 } queue
-            || Flag(call, "exclusive") != false
-            || Flag(call, "autoDelete") != false
-            || Flag(call, "passive") == true
-            || Aside.Any(w => queue.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0)
+            || GetConstantBoolArgument(call, "exclusive") != false
+            || GetConstantBoolArgument(call, "autoDelete") != false
+            || GetConstantBoolArgument(call, "passive") == true
+            || IgnoredQueueWords.Any(w => queue.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0)
         )
         {
             return null;
         }
 
-        var insists =
-            call.Arguments.Argument("arguments")?.Core() is { } given
-            && (given is ILocalReferenceOperation local ? LocalWrites.Single(local) : given)
+        var isExplicitlyClassic =
+            call.Arguments.FindArgument("arguments")?.UnwrapConversionsAndAwaits() is { } queueArguments
+            && (queueArguments is ILocalReferenceOperation local ? LocalWrites.GetSingleValue(local) : queueArguments)
                 .Descendants()
                 .Any(o => o.ConstantValue.Value is "classic");
-        var (state, loss) = Flag(call, "durable") switch
+        var (state, consequence) = GetConstantBoolArgument(call, "durable") switch
         {
             false => ("not durable", "lost when the broker node restarts"),
-            true when insists || IsClassic(call, cancellationToken) => (
+            true when isExplicitlyClassic || HasNoQueueTypeArgument(call, cancellationToken) => (
                 "a classic queue on one node",
                 "unavailable while that node is down, and lost with its disk"
             ),
             _ => default,
         };
 
-        if (state is null || DevelopmentOnly.Covers(call))
+        if (state is null || DevelopmentOnlyCode.IsDevelopmentOnly(call))
         {
             return null;
         }
 
         // The broker's default queue type applies only to durable queues.
-        var isTransient = Flag(call, "durable") == false;
-        var finding = Finding(call.NameLocation(), Fix, queue, state, loss!)
-            .With("dependencyKind", "queue")
-            .With("destination", queue)
-            .With("server", Server.RabbitMq.Name)
-            .With("queueType", insists || isTransient ? "classic" : null);
-        return isTransient ? finding : finding.AsInfo();
+        var isTransient = GetConstantBoolArgument(call, "durable") == false;
+        var finding = CreateFinding(call.GetNameLocation(), FixText, queue, state, consequence!)
+            .WithProperty("dependencyKind", "queue")
+            .WithProperty("destination", queue)
+            .WithProperty("server", Server.RabbitMq.Name)
+            .WithProperty("queueType", isExplicitlyClassic || isTransient ? "classic" : null);
+        return isTransient ? finding : finding.WithInfoSeverity();
     }
 
     /// <summary>
     /// Returns the constant name of the queue, or the key of the setting that names a queue that is not durable.
     /// </summary>
     private static string? FindQueueName(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Arguments.Argument("queue") switch
+        call.Arguments.FindArgument("queue") switch
         {
             { ConstantValue.Value: string name } => name,
-            { } value when Flag(call, "durable") == false => ValueFlow.ResolveAddress(value, context, cancellationToken).Key,
+            { } value when GetConstantBoolArgument(call, "durable") == false => ValueFlow
+                .ResolveAddress(value, context, cancellationToken)
+                .Key,
             _ => null,
         };
 
     /// <summary>Returns the constant or default value of a Boolean argument, or null if it is unknown.</summary>
-    private static bool? Flag(IInvocationOperation call, string parameter) =>
-        call.Arguments.FirstOrDefault(a => a.Parameter?.Name == parameter)?.Value.ConstantValue
+    private static bool? GetConstantBoolArgument(IInvocationOperation call, string parameterName) =>
+        call.Arguments.FirstOrDefault(a => a.Parameter?.Name == parameterName)?.Value.ConstantValue
             is { HasValue: true, Value: bool flag }
             ? flag
             : null;
@@ -104,16 +106,18 @@ internal sealed class Spof2015() : OperationRule(Rule)
     /// Returns true if the queue arguments are known and select no queue type. Any nearby mention of a queue type is assumed to
     /// belong to them.
     /// </summary>
-    private static bool IsClassic(IInvocationOperation call, CancellationToken cancellationToken)
+    private static bool HasNoQueueTypeArgument(IInvocationOperation call, CancellationToken cancellationToken)
     {
-        var arguments = call.Arguments.Argument("arguments")?.Core();
-        var made = arguments is ILocalReferenceOperation local ? LocalWrites.Single(local)?.Core() : arguments;
+        var arguments = call.Arguments.FindArgument("arguments")?.UnwrapConversionsAndAwaits();
+        var argumentsValue = arguments is ILocalReferenceOperation local
+            ? LocalWrites.GetSingleValue(local)?.UnwrapConversionsAndAwaits()
+            : arguments;
         return (
                 arguments is null
                 || arguments.ConstantValue is { HasValue: true, Value: null }
-                || made is IObjectCreationOperation
+                || argumentsValue is IObjectCreationOperation
             )
-            && !NameMentions.MentionsOfName("XQueueType", call.Syntax.SyntaxTree, cancellationToken).Any()
-            && !call.Root().Descendants().Any(o => o.ConstantValue is { HasValue: true, Value: "x-queue-type" });
+            && !IdentifierSearch.FindIdentifiers("XQueueType", call.Syntax.SyntaxTree, cancellationToken).Any()
+            && !call.GetRootOperation().Descendants().Any(o => o.ConstantValue is { HasValue: true, Value: "x-queue-type" });
     }
 }

@@ -6,9 +6,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2016() : OperationRule(Rule)
 {
-    private const string Fix = "Remove the setting. The default waits for all in-sync replicas.";
+    private const string FixText = "Remove the setting. The default waits for all in-sync replicas.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2016",
         DiagnosticSeverity.Info,
         "Producer does not wait for replicas",
@@ -16,40 +16,40 @@ internal sealed class Spof2016() : OperationRule(Rule)
         "A Kafka producer that does not wait for the replicas can lose messages when a single broker fails."
     );
 
-    public override IReadOnlyList<string> Assignments => ["Acks"];
+    public override IReadOnlyList<string> AssignedMemberNames => ["Acks"];
 
-    public override IReadOnlyList<string> Assemblies => ["Confluent.Kafka"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["Confluent.Kafka"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-            || !context.Is(target.Property.ContainingType, "Confluent.Kafka.ClientConfig")
-            || value.Core()
+            || !context.IsType(target.Property.ContainingType, "Confluent.Kafka.ClientConfig")
+            || value.UnwrapConversionsAndAwaits()
                 is not IFieldReferenceOperation { Field: { Name: "None" or "Leader", ContainingType.Name: "Acks" } field }
-            || DevelopmentOnly.Covers(operation)
-            || IsExpendable(operation)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || IsForExpendableData(operation)
         )
         {
             return null;
         }
 
         var sentCondition = field.Name == "None" ? "it is written to the network" : "one broker has it";
-        return Finding(value.Syntax.GetLocation(), Fix, field.Name, sentCondition);
+        return CreateFinding(value.Syntax.GetLocation(), FixText, field.Name, sentCondition);
     }
 
     /// <summary>Returns true if the name of an enclosing type, member or variable indicates data that is safe to lose.</summary>
-    private static bool IsExpendable(IOperation operation) =>
+    private static bool IsForExpendableData(IOperation operation) =>
         operation
             .Syntax.Ancestors()
             .Any(n =>
                 n switch
                 {
-                    TypeDeclarationSyntax type => ExpendableData.IsNamedBy(type.Identifier.ValueText),
-                    MethodDeclarationSyntax method => ExpendableData.IsNamedBy(method.Identifier.ValueText),
-                    LocalFunctionStatementSyntax function => ExpendableData.IsNamedBy(function.Identifier.ValueText),
-                    PropertyDeclarationSyntax property => ExpendableData.IsNamedBy(property.Identifier.ValueText),
-                    VariableDeclaratorSyntax variable => ExpendableData.IsNamedBy(variable.Identifier.ValueText),
+                    TypeDeclarationSyntax type => ExpendableData.IsExpendableName(type.Identifier.ValueText),
+                    MethodDeclarationSyntax method => ExpendableData.IsExpendableName(method.Identifier.ValueText),
+                    LocalFunctionStatementSyntax function => ExpendableData.IsExpendableName(function.Identifier.ValueText),
+                    PropertyDeclarationSyntax property => ExpendableData.IsExpendableName(property.Identifier.ValueText),
+                    VariableDeclaratorSyntax variable => ExpendableData.IsExpendableName(variable.Identifier.ValueText),
                     _ => false,
                 }
             );

@@ -6,12 +6,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2017() : OperationRule(Rule)
 {
-    private const string Fix = "Use a broker or database transport in production. Keep this transport for development and tests.";
+    private const string FixText =
+        "Use a broker or database transport in production. Keep this transport for development and tests.";
 
     /// <summary>
     /// The MassTransit methods that add a broker transport or rider. With one, the in-memory bus is only local.
     /// </summary>
-    private static readonly string[] RealTransports =
+    private static readonly string[] BrokerTransportMethodNames =
     [
         "UsingRabbitMq",
         "UsingAzureServiceBus",
@@ -28,7 +29,7 @@ internal sealed class Spof2017() : OperationRule(Rule)
         "CreateUsingAmazonSqs",
     ];
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2017",
         DiagnosticSeverity.Warning,
         "In-memory or learning transport in production code",
@@ -36,7 +37,7 @@ internal sealed class Spof2017() : OperationRule(Rule)
         "A message transport that is intended for development is used in production."
     );
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         [
             "UsingInMemory",
             "CreateUsingInMemory",
@@ -46,15 +47,15 @@ internal sealed class Spof2017() : OperationRule(Rule)
             "UsePersistence",
         ];
 
-    public override IReadOnlyList<string> Assemblies => ["MassTransit", "NServiceBus.Core", "DotNetCore.CAP"];
+    public override IReadOnlyList<string> TriggerAssemblies => ["MassTransit", "NServiceBus.Core", "DotNetCore.CAP"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation call
-            || Transport(call) is not { } transport
-            || DevelopmentOnly.Covers(call)
-            || RegistrationBranch.IsConditional(call.Syntax)
+            || FindDevelopmentTransportName(call) is not { } transport
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
+            || RegistrationConditions.IsConditional(call.Syntax)
         )
         {
             return null;
@@ -62,18 +63,18 @@ internal sealed class Spof2017() : OperationRule(Rule)
 
         if (
             transport == call.TargetMethod.Name
-            && RealTransports.Any(n => CallSearch.CallsByName(n, context, cancellationToken).Any())
+            && BrokerTransportMethodNames.Any(n => CallSearch.FindCallsByName(n, context, cancellationToken).Any())
         )
         {
             return null;
         }
 
         var storage = transport.StartsWith("Learning", StringComparison.Ordinal) ? "in local files" : "in memory";
-        return Finding(call.NameLocation(), Fix, transport, storage);
+        return CreateFinding(call.GetNameLocation(), FixText, transport, storage);
     }
 
     /// <summary>Returns the name of the in-memory or learning transport that the call selects, or null for other calls.</summary>
-    private static string? Transport(IInvocationOperation call)
+    private static string? FindDevelopmentTransportName(IInvocationOperation call)
     {
         var method = call.TargetMethod;
         if (method.Name is "UsingInMemory" or "CreateUsingInMemory")
@@ -92,7 +93,7 @@ internal sealed class Spof2017() : OperationRule(Rule)
         }
 
         return method
-            .TypeArguments.Concat(call.Arguments.Select(a => a.Value.Core().Type).OfType<ITypeSymbol>())
+            .TypeArguments.Concat(call.Arguments.Select(a => a.Value.UnwrapConversionsAndAwaits().Type).OfType<ITypeSymbol>())
             .FirstOrDefault(t => t is { Name: "LearningTransport" or "LearningPersistence" } && t.IsInNamespace("NServiceBus"))
             ?.Name;
     }

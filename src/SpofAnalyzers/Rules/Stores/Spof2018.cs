@@ -9,10 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2018() : OperationRule(Rule)
 {
-    private const string Fix =
+    private const string FixText =
         "Treat a cache failure as a miss. Do so for both reads and writes, or use HybridCache (package Microsoft.Extensions.Caching.Hybrid), which does it for you.";
 
-    private static readonly DiagnosticDescriptor Rule = Describe(
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2018",
         DiagnosticSeverity.Warning,
         "Cache failure is not treated as a cache miss",
@@ -20,13 +20,13 @@ internal sealed class Spof2018() : OperationRule(Rule)
         "A cache in front of a data store is an additional single point of failure unless its failures are treated as cache misses."
     );
 
-    private static readonly string[] Caches = ["IDistributedCache", "IDatabase", "IDatabaseAsync"];
-    private static readonly string[] Writing = ["Set", "StringSet", "HashSet"];
+    private static readonly string[] CacheInterfaceNames = ["IDistributedCache", "IDatabase", "IDatabaseAsync"];
+    private static readonly string[] CacheWriteVerbs = ["Set", "StringSet", "HashSet"];
 
-    public override IReadOnlyList<string> Assemblies =>
+    public override IReadOnlyList<string> TriggerAssemblies =>
         ["StackExchange.Redis", "Microsoft.Extensions.Caching.StackExchangeRedis", "Microsoft.Extensions.Caching.SqlServer"];
 
-    public override IReadOnlyList<string> Calls =>
+    public override IReadOnlyList<string> CalledMethodNames =>
         [
             "Get",
             "GetAsync",
@@ -40,46 +40,53 @@ internal sealed class Spof2018() : OperationRule(Rule)
             "HashGetAllAsync",
         ];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        Caches.Append("GetDatabase").Any(TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention);
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        CacheInterfaceNames.Append("GetDatabase").Any(FileWordFilter.Get(node.SyntaxTree, cancellationToken).MayMention);
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
             operation is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } read
-            || !IsOfCache(read)
+            || !IsCacheCall(read)
             || HasObviousHandler(read, context)
         )
         {
             return null;
         }
 
-        var function = read.Ancestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
-            ?? read.Root();
-        var later = function
-            .InThisFunction()
+        var function = read.GetAncestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
+            ?? read.GetRootOperation();
+        var laterCalls = function
+            .GetOperationsInSameFunction()
             .OfType<IInvocationOperation>()
             .Where(c => c.Syntax.SpanStart >= read.Syntax.Span.End)
             .ToList();
-        if (later.Find(c => IsOfCache(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Writing)) is not { } write)
+        if (
+            laterCalls.Find(c => IsCacheCall(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, CacheWriteVerbs))
+            is not { } write
+        )
         {
             return null;
         }
 
-        var source = later.Find(c => c.Syntax.SpanStart < write.Syntax.Span.End && IsSource(c) && IsOnMiss(c, read, function));
-        if (source is null || IsHandled(read, context, cancellationToken) || DevelopmentOnly.Covers(read))
+        var source = laterCalls.Find(c =>
+            c.Syntax.SpanStart < write.Syntax.Span.End && IsDataSourceCall(c) && RunsOnlyOnCacheMiss(c, read, function)
+        );
+        if (source is null || IsFailureHandled(read, context, cancellationToken) || DevelopmentOnlyCode.IsDevelopmentOnly(read))
         {
             return null;
         }
 
-        var sourceName = TreeNames.NameOf((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name;
-        var registrations = DistributedCaches.FindRegistrations(context, cancellationToken).Select(call => call.NameLocation());
-        return Finding(read.NameLocation(), Fix, read.TargetMethod.Name, sourceName)
-            .AlsoAt([source.NameLocation(), write.NameLocation(), .. registrations])
-            .With("dependencyKind", "cache");
+        var sourceName = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name;
+        var registrations = DistributedCaches
+            .FindRegistrations(context, cancellationToken)
+            .Select(call => call.GetNameLocation());
+        return CreateFinding(read.GetNameLocation(), FixText, read.TargetMethod.Name, sourceName)
+            .WithAdditionalLocations([source.GetNameLocation(), write.GetNameLocation(), .. registrations])
+            .WithProperty("dependencyKind", "cache");
     }
 
-    private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
+    private static bool IsCacheCall(IInvocationOperation call) => CacheInterfaceNames.Contains(call.GetReceiver()?.Type?.Name);
 
     /// <summary>
     /// Returns true if a handler of the client's exception only logs or does nothing. Most reads have one, and the exception flow
@@ -92,9 +99,11 @@ internal sealed class Spof2018() : OperationRule(Rule)
             .Any(clause =>
                 clause.Filter is null
                 && !clause.Handler.Descendants().Any(MayEndInFailure)
-                && Failure
+                && CallFailureMode
                     .GetForServerCall(read, context)
-                    .Exceptions.Any(name => context.Compilation.HasImplicitConversion(context.Type(name), clause.ExceptionType))
+                    .Exceptions.Any(name =>
+                        context.Compilation.HasImplicitConversion(context.GetTypeByMetadataName(name), clause.ExceptionType)
+                    )
             );
 
     private static bool MayEndInFailure(IOperation operation) =>
@@ -106,41 +115,48 @@ internal sealed class Spof2018() : OperationRule(Rule)
             _ => false,
         };
 
-    private static bool IsSource(IInvocationOperation call) =>
+    private static bool IsDataSourceCall(IInvocationOperation call) =>
         call.Syntax is InvocationExpressionSyntax
-        && !IsOfCache(call)
+        && !IsCacheCall(call)
         && (
-            (call.TargetMethod is { MethodKind: MethodKind.DelegateInvoke, ContainingType: var type } && !IsNextStep(type))
-            || (CallVerbs.Reads(call.TargetMethod.Name) && CallProtection.IsTask(call.Type))
+            (
+                call.TargetMethod is { MethodKind: MethodKind.DelegateInvoke, ContainingType: var type }
+                && !IsRequestPipelineDelegate(type)
+            ) || (MethodNameVerbs.IsReadMethod(call.TargetMethod.Name) && CallProtection.IsTask(call.Type))
         );
 
     /// <summary>
     /// Returns true for an ASP.NET Core pipeline delegate. It is not a data source, because it can have side effects that an
     /// idempotency filter must not repeat.
     /// </summary>
-    private static bool IsNextStep(INamedTypeSymbol function) =>
-        function.ContainingNamespace.ToDisplayString().StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal);
+    private static bool IsRequestPipelineDelegate(INamedTypeSymbol delegateType) =>
+        delegateType.ContainingNamespace.ToDisplayString().StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal);
 
     /// <summary>
     /// Returns true if a condition after the cache read leads to the source call or returns before it. A call that always runs
     /// only supplements the cached data and is not a fallback.
     /// </summary>
-    private static bool IsOnMiss(IOperation source, IOperation read, IOperation function) =>
+    private static bool RunsOnlyOnCacheMiss(IOperation source, IOperation read, IOperation function) =>
         function
-            .InThisFunction()
+            .GetOperationsInSameFunction()
             .Any(choice =>
                 choice.Syntax.Span.End >= read.Syntax.Span.End
                 && choice.Syntax.SpanStart < source.Syntax.SpanStart
                 && choice switch
                 {
                     IConditionalOperation branch => branch.Syntax.Contains(source.Syntax)
-                        || SourceBodies.Returned(branch).Any(r => r.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation)),
+                        || SourceOperations
+                            .GetReturnedValues(branch)
+                            .Any(r => r.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation)),
                     ICoalesceOperation or ICoalesceAssignmentOperation => choice.Syntax.Contains(source.Syntax),
                     _ => false,
                 }
             );
 
-    private static bool IsHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
-        CallProtection.ProtectionOfCall(read, context, cancellationToken).Pipeline is { HasFallback: not false }
-        || new CallSurroundings(context, cancellationToken).MayAlwaysBeHandled(read, Failure.GetForServerCall(read, context));
+    private static bool IsFailureHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
+        CallProtection.Analyze(read, context, cancellationToken).Pipeline is { HasFallback: not false }
+        || new CallFailureAnalysis(context, cancellationToken).MayAlwaysBeHandled(
+            read,
+            CallFailureMode.GetForServerCall(read, context)
+        );
 }

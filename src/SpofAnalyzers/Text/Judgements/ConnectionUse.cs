@@ -23,7 +23,7 @@ internal enum ConnectionDriver
 /// <param name="Fix">The recommended fix.</param>
 /// <param name="IsWarning">True for a warning, or false for a note.</param>
 /// <param name="Arguments">The format arguments of the rule's message.</param>
-internal sealed record ConnectionVerdict(string Fix, bool IsWarning, params string[] Arguments)
+internal sealed record ConnectionStringIssue(string Fix, bool IsWarning, params string[] Arguments)
 {
     /// <summary>The affected host, or null if the issue does not concern a specific host.</summary>
     public string? Host { get; init; }
@@ -52,36 +52,36 @@ internal sealed record ConnectionUse(
 )
 {
     /// <summary>The option for a connection whose target server role must be set in code, not in the connection string.</summary>
-    public const string RoleInCode = "roleInCode";
+    public const string RoleInCodeOption = "roleInCode";
 
     /// <summary>The option that is set on every connection of a program that writes data.</summary>
-    public const string Writes = "writes";
+    public const string WritesDataOption = "writes";
 
     /// <summary>The option that is set if this is the program's only connection.</summary>
-    public const string Alone = "alone";
+    public const string OnlyConnectionOption = "alone";
 
     /// <summary>Applies a rule to a connection string. Returns null if the rule finds no issue.</summary>
     /// <param name="ruleId">The ID of a rule that analyzes connection strings.</param>
-    /// <param name="text">The complete connection string.</param>
-    /// <param name="place">The location of the connection string as shown in the message, or null for a literal.</param>
-    public ConnectionVerdict? Judge(string ruleId, string text, string? place)
+    /// <param name="connectionString">The complete connection string.</param>
+    /// <param name="location">The location of the connection string as shown in the message, or null for a literal.</param>
+    public ConnectionStringIssue? Analyze(string ruleId, string connectionString, string? location)
     {
-        var where = place is null ? "" : " (" + place + ")";
+        var locationSuffix = location is null ? "" : " (" + location + ")";
         return ruleId switch
         {
-            "SPOF2001" => SingleHost.OfRelational(text, where, this),
-            "SPOF2002" => AnalyzeFailoverConflicts(text, where),
-            "SPOF2005" => DatabaseFile.In(text, isConfigured: place is not null, this),
-            "SPOF2007" => SingleHost.OfMongo(text, where, this),
-            "SPOF2008" => RedisConnection.MustAnswer(text, this),
-            "SPOF2009" => RedisConnection.KnowsOne(text, where, this),
+            "SPOF2001" => SingleHostChecks.AnalyzeRelationalConnection(connectionString, locationSuffix, this),
+            "SPOF2002" => AnalyzeFailoverConflicts(connectionString, locationSuffix),
+            "SPOF2005" => LocalDatabaseFileCheck.Analyze(connectionString, isConfigured: location is not null, this),
+            "SPOF2007" => SingleHostChecks.AnalyzeMongoConnection(connectionString, locationSuffix, this),
+            "SPOF2008" => RedisConfigurationChecks.AnalyzeAbortOnConnect(connectionString, this),
+            "SPOF2009" => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),
             _ => throw new ArgumentException($"{ruleId} does not analyze connection strings.", nameof(ruleId)),
         };
     }
 
-    private ConnectionVerdict? AnalyzeFailoverConflicts(string connectionString, string locationSuffix)
+    private ConnectionStringIssue? AnalyzeFailoverConflicts(string connectionString, string locationSuffix)
     {
-        if (FailoverConflict.In(connectionString, this) is not { } conflict)
+        if (FailoverConflict.Find(connectionString, this) is not { } conflict)
         {
             return null;
         }

@@ -18,16 +18,16 @@ internal sealed record FailoverConflict(
     /// The name of a diagnostic property that requests an edit from the code fix, as do the following constants. The edit applies
     /// to the string or initializer at the diagnostic's first additional location.
     /// </summary>
-    public const string RemoveKeyword = "removeKeyword";
+    public const string RemoveKeywordProperty = "removeKeyword";
 
-    public const string RespellKeyword = "respellKeyword";
+    public const string RespellKeywordProperty = "respellKeyword";
 
-    public const string AppendText = "appendText";
+    public const string AppendTextProperty = "appendText";
 
-    public const string RemoveSetting = "removeSetting";
+    public const string RemoveSettingProperty = "removeSetting";
 
     /// <summary>Maps keyword spellings that System.Data.SqlClient rejects to the spellings that it accepts.</summary>
-    private static readonly Dictionary<string, string> OldSpellings = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly Dictionary<string, string> LegacySqlClientSpellings = new(StringComparer.OrdinalIgnoreCase)
     {
         ["FailoverPartner"] = "Failover Partner",
         ["Multi Subnet Failover"] = "MultiSubnetFailover",
@@ -37,41 +37,41 @@ internal sealed record FailoverConflict(
     };
 
     /// <summary>The advice for selecting the primary in code when the connection string cannot specify the role.</summary>
-    private const string RoleFromCode =
+    private const string SelectPrimaryInCodeAdvice =
         "Build the data source with 'BuildMultiHost()' and use 'WithTargetSession(TargetSessionAttributes.Primary)'.";
 
     private const int SentinelPort = 26379;
 
-    private static readonly string[] ReaderWords = ["read", "replica", "standby", "report", "secondary"];
+    private static readonly string[] ReadOnlyConnectionWords = ["read", "replica", "standby", "report", "secondary"];
 
     /// <summary>Returns the first conflict in a complete connection string, or null if there is none.</summary>
-    public static FailoverConflict? In(string text, ConnectionUse use)
+    public static FailoverConflict? Find(string connectionString, ConnectionUse use)
     {
         if (use.Driver == ConnectionDriver.Redis)
         {
-            return OfSentinels(text, use);
+            return FindRedisSentinelConflict(connectionString, use);
         }
 
         // A host list assigned to a connection string builder has no keyword, and the fix cannot append to it.
-        if (use.Driver == ConnectionDriver.Npgsql && text.IndexOf('=') < 0)
+        if (use.Driver == ConnectionDriver.Npgsql && connectionString.IndexOf('=') < 0)
         {
-            return In("Host=" + text, use) is { } ofHosts ? ofHosts with { Edit = null } : null;
+            return Find("Host=" + connectionString, use) is { } conflict ? conflict with { Edit = null } : null;
         }
 
-        if (ConnectionKeywords.Read(text) is not { } keywords)
+        if (ConnectionKeywords.Parse(connectionString) is not { } keywords)
         {
             return null;
         }
 
         return use.Driver switch
         {
-            ConnectionDriver.SqlClient => OfMirroring(keywords),
-            ConnectionDriver.OldSqlClient => OfSpelling(text) ?? OfMirroring(keywords),
-            ConnectionDriver.Npgsql => OfHosts(keywords, use),
+            ConnectionDriver.SqlClient => FindSqlServerConflict(keywords),
+            ConnectionDriver.OldSqlClient => FindUnsupportedSpelling(connectionString) ?? FindSqlServerConflict(keywords),
+            ConnectionDriver.Npgsql => FindNpgsqlMultiHostConflict(keywords, use),
             ConnectionDriver.MySqlData when keywords.Has("loadbalance") => new(
                 "MySql.Data does not support 'Load Balance'. Parsing the connection string throws. Remove the keyword; a host list alone enables failover",
                 "Remove 'Load Balance'.",
-                Edit: RemoveKeyword,
+                Edit: RemoveKeywordProperty,
                 EditValue: "Load Balance"
             ),
             _ => null,
@@ -82,14 +82,15 @@ internal sealed record FailoverConflict(
     /// Detects Sentinel ports without <c>serviceName</c>. A client that is meant to talk to the sentinels themselves disables the
     /// tie-breaker and is not reported. Observed with StackExchange.Redis 3.4.35 and Redis 8.8.0.
     /// </summary>
-    private static FailoverConflict? OfSentinels(string text, ConnectionUse use)
+    private static FailoverConflict? FindRedisSentinelConflict(string text, ConnectionUse use)
     {
         var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
         var listsOnlySentinels =
-            parsed.Endpoints.Count > 0 && parsed.Endpoints.All(e => e.Port == SentinelPort && !SingleHost.IsLocal(e.Host));
+            parsed.Endpoints.Count > 0
+            && parsed.Endpoints.All(e => e.Port == SentinelPort && !SingleHostChecks.IsLocalOrPlaceholder(e.Host));
         if (
             !listsOnlySentinels
-            || parsed.Options.Concat(use.Options).Any(RedisConnection.IsSentinel)
+            || parsed.Options.Concat(use.Options).Any(RedisConfigurationChecks.IsSentinelOption)
             || text.IndexOf("tiebreaker", StringComparison.OrdinalIgnoreCase) >= 0
         )
         {
@@ -102,12 +103,12 @@ internal sealed record FailoverConflict(
         );
     }
 
-    private static FailoverConflict? OfMirroring(ConnectionKeywords keywords)
+    private static FailoverConflict? FindSqlServerConflict(ConnectionKeywords keywords)
     {
         var isMultiSubnet = keywords.IsTrue("multisubnetfailover");
         if (string.IsNullOrEmpty(keywords["failoverpartner"]))
         {
-            var server = keywords.First("server", "datasource", "address", "addr", "networkaddress") ?? "";
+            var server = keywords.GetFirstValue("server", "datasource", "address", "addr", "networkaddress") ?? "";
             var isOtherProtocol =
                 server.StartsWith("np:", StringComparison.OrdinalIgnoreCase)
                 || server.StartsWith("lpc:", StringComparison.OrdinalIgnoreCase);
@@ -124,7 +125,7 @@ internal sealed record FailoverConflict(
             return new(
                 "'Failover Partner' conflicts with 'MultiSubnetFailover=true'. Creating the connection throws. Remove one of them",
                 "Remove one of the two keywords. Keep 'Failover Partner' for a mirrored database, or 'MultiSubnetFailover' for an availability group listener.",
-                Edit: RemoveKeyword,
+                Edit: RemoveKeywordProperty,
                 EditValue: "MultiSubnetFailover"
             );
         }
@@ -134,12 +135,12 @@ internal sealed record FailoverConflict(
             return new(
                 "'Failover Partner' conflicts with 'ApplicationIntent=ReadOnly'. Creating the connection throws. Remove 'ApplicationIntent'",
                 "Remove 'ApplicationIntent'. A mirrored database has no readable secondary.",
-                Edit: RemoveKeyword,
+                Edit: RemoveKeywordProperty,
                 EditValue: "ApplicationIntent"
             );
         }
 
-        return string.IsNullOrEmpty(keywords.First("database", "initialcatalog"))
+        return string.IsNullOrEmpty(keywords.GetFirstValue("database", "initialcatalog"))
             ? new(
                 "'Failover Partner' is set without 'Database'. Creating the connection throws. Add the database name",
                 "Add the 'Database' keyword."
@@ -147,21 +148,24 @@ internal sealed record FailoverConflict(
             : null;
     }
 
-    private static FailoverConflict? OfSpelling(string text)
+    private static FailoverConflict? FindUnsupportedSpelling(string text)
     {
         for (var at = 0; at < text.Length; )
         {
-            if (ConnectionKeywords.Next(text, ref at) is var (key, _) && OldSpellings.TryGetValue(key, out var known))
+            if (
+                ConnectionKeywords.ReadNextPair(text, ref at) is var (key, _)
+                && LegacySqlClientSpellings.TryGetValue(key, out var acceptedSpelling)
+            )
             {
                 return new(
                     "System.Data.SqlClient does not support the keyword '"
                         + key
                         + "'. Creating the connection throws. Spell it '"
-                        + known
+                        + acceptedSpelling
                         + "'",
-                    "Spell the keyword '" + known + "'.",
-                    Edit: RespellKeyword,
-                    EditValue: key + "=" + known
+                    "Spell the keyword '" + acceptedSpelling + "'.",
+                    Edit: RespellKeywordProperty,
+                    EditValue: key + "=" + acceptedSpelling
                 );
             }
         }
@@ -169,16 +173,16 @@ internal sealed record FailoverConflict(
         return null;
     }
 
-    private static FailoverConflict? OfHosts(ConnectionKeywords keywords, ConnectionUse use)
+    private static FailoverConflict? FindNpgsqlMultiHostConflict(ConnectionKeywords keywords, ConnectionUse use)
     {
-        var hosts = keywords.First("host", "server");
+        var hosts = keywords.GetFirstValue("host", "server");
         var role = keywords["targetsessionattributes"]?.ToLowerInvariant();
-        var isRoleInCode = use.Options.Contains(ConnectionUse.RoleInCode);
+        var isRoleInCode = use.Options.Contains(ConnectionUse.RoleInCodeOption);
         if (isRoleInCode && role is not null && hosts?.IndexOf(',') > 0)
         {
             return new(
                 "before Npgsql 10, a multi-host data source rejects 'Target Session Attributes'. Building it throws. Use BuildMultiHost and WithTargetSession instead",
-                "Remove 'Target Session Attributes'. " + RoleFromCode
+                "Remove 'Target Session Attributes'. " + SelectPrimaryInCodeAdvice
             );
         }
 
@@ -193,18 +197,18 @@ internal sealed record FailoverConflict(
                 ? new(
                     "'Target Session Attributes' requires more than one 'Host'. Building the data source throws. Add the standby host or remove the keyword",
                     "Add the standby as a second host, or remove 'Target Session Attributes'.",
-                    Edit: RemoveKeyword,
+                    Edit: RemoveKeywordProperty,
                     EditValue: "Target Session Attributes"
                 )
                 : null;
         }
 
         var parsed = EndpointParser.Parse("Host=" + hosts, ConnectionProvider.PostgreSql);
-        var isReader = ReaderWords.Any(w => (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+        var isReader = ReadOnlyConnectionWords.Any(w => (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 
         // Connection poolers and multi-writer databases listen on other ports.
         var writes =
-            use.Options.Contains(ConnectionUse.Writes)
+            use.Options.Contains(ConnectionUse.WritesDataOption)
             && keywords["port"] is null or "5432"
             && parsed.Endpoints.All(e => e.Port is null or 5432);
         if (role is "standby" or "prefer-standby" or "read-only" && !isReader)
@@ -212,29 +216,33 @@ internal sealed record FailoverConflict(
             return new(
                 "'Target Session Attributes' selects a standby. Every write fails there. Select the primary unless the connection only reads",
                 "Set 'Target Session Attributes=primary', unless this connection only reads.",
-                IsCertain: writes && use.Options.Contains(ConnectionUse.Alone)
+                IsCertain: writes && use.Options.Contains(ConnectionUse.OnlyConnectionOption)
             );
         }
 
-        return role is null && !isReader && parsed.Endpoints.Count > 1 && parsed.Endpoints.All(e => !SingleHost.IsLocal(e.Host))
-            ? Roleless(isRoleInCode) with
+        return
+            role is null
+            && !isReader
+            && parsed.Endpoints.Count > 1
+            && parsed.Endpoints.All(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
+            ? CreateMissingRoleConflict(isRoleInCode) with
             {
                 IsCertain = writes || keywords.IsTrue("loadbalancehosts"),
             }
             : null;
     }
 
-    private static FailoverConflict Roleless(bool isRoleInCode)
+    private static FailoverConflict CreateMissingRoleConflict(bool isRoleInCode)
     {
         const string Reason =
             "several hosts are listed without a target role. After a failover, the driver can pick a standby, where writes fail. ";
         return isRoleInCode
-            ? new(Reason + "Use BuildMultiHost with WithTargetSession", RoleFromCode, IsCertain: false)
+            ? new(Reason + "Use BuildMultiHost with WithTargetSession", SelectPrimaryInCodeAdvice, IsCertain: false)
             : new(
                 Reason + "Add 'Target Session Attributes=primary'",
                 "Add 'Target Session Attributes=primary'.",
                 IsCertain: false,
-                Edit: AppendText,
+                Edit: AppendTextProperty,
                 EditValue: ";Target Session Attributes=primary"
             );
     }

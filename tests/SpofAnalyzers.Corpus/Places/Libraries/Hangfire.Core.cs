@@ -1,4 +1,4 @@
-// What the places need of Hangfire, which no registry at hand has.
+// Declares the Hangfire APIs that the examples use, because no available registry has the package.
 using System;
 using System.Linq.Expressions;
 using System.Threading.Tasks;

@@ -1,0 +1,65 @@
+namespace Spof.Analysis.Availability;
+
+/// <summary>The configured or default availability that applies to a component.</summary>
+/// <param name="Unavailability">The unavailability that callers see, including host, zone and region failures.</param>
+/// <param name="IsPerInstance">True for a per-instance value; false when it already accounts for redundancy.</param>
+/// <param name="IsComponentSpecific">
+/// True when the value is specific to this component, so it takes precedence over general defaults.
+/// </param>
+/// <param name="ReportedFigure">The value in the form that reports list, without node IDs.</param>
+/// <param name="Breakdown">The separate process and host contributions, or null when only a total is known.</param>
+internal sealed record ComponentAvailability(
+    UnavailabilityRange Unavailability,
+    bool IsPerInstance,
+    bool IsComponentSpecific,
+    AvailabilityFigure ReportedFigure,
+    InstanceUnavailability? Breakdown = null
+)
+{
+    public static ComponentAvailability FromComponent(Component component, AvailabilityDefaults defaults)
+    {
+        if (component.Availability is { } stated)
+        {
+            var source = $"{stated.At}{(stated.IsSla ? ", a service level agreement" : "")}";
+            return new(
+                stated.IsSla
+                    ? UnavailabilityRange.FromAvailabilityPercent(stated.Percent, stated.Percent, stated.Percent)
+                    : UnavailabilityRange.FromMeasuredAvailability(stated.Percent),
+                stated.IsOfOneInstance,
+                true,
+                new AvailabilityFigure(
+                    component.Name,
+                    stated.Percent,
+                    stated.Percent,
+                    stated.Percent,
+                    FigureGrade.Stated,
+                    source,
+                    []
+                )
+            );
+        }
+
+        if (component.Cloud is { HostPattern: { } pattern } cloud && defaults.FindHostDefault(pattern) is { } published)
+        {
+            return new(
+                published.Unavailability,
+                !cloud.IsManaged && !component.Instances.IsUnknown,
+                true,
+                published.ReportedFigure
+            );
+        }
+
+        var hostDefault = component
+            .Aliases.Prepend(component.Id)
+            .Where(id => id.StartsWith(HostPrefix, StringComparison.Ordinal))
+            .Select(id => defaults.FindHostDefault(id[HostPrefix.Length..]))
+            .FirstOrDefault(row => row is not null);
+        var isThirdParty = component.Kind == ComponentKind.ThirdParty;
+        var isPerInstance = isThirdParty || (hostDefault is null && !component.Instances.IsUnknown);
+        var parts = isPerInstance && !isThirdParty ? defaults.GetInstanceDefault(component.Repair, component.Relocation) : null;
+        var row = hostDefault ?? parts?.Combined ?? (isThirdParty ? defaults.ThirdPartyDefault : defaults.ExternalServiceDefault);
+        return new(row.Unavailability, isPerInstance, hostDefault is not null, row.ReportedFigure, parts);
+    }
+
+    private const string HostPrefix = "host:";
+}

@@ -1,0 +1,28 @@
+using Spof.Analysis.Graphs;
+using Spof.Analysis.SystemTrees;
+
+namespace Spof.Analysis.Availability;
+
+/// <summary>The fault tree of a target for one mode and one assumption about unknowns, with its event probabilities.</summary>
+internal sealed class QuantifiedSystemTree
+{
+    /// <exception cref="SystemTreeException">The system has no fault tree.</exception>
+    public QuantifiedSystemTree(FunctionGraph graph, EventProbabilities figures)
+    {
+        var all = SystemTree.FromGraph(graph, EventScope.Everything, figures.IsEventApplicable);
+        var unnamed = all
+            .Events.Where(e => e.Kind == SystemEventKind.UnnamedDomain)
+            .ToLookup(e => e.NodeIndex, e => EventProbabilities.GetDomainKind(e.Failure.Class));
+        ProbabilityByEvent = all.Events.ToDictionary(e => e, e => figures.GetEventProbability(e, [.. unnamed[e.NodeIndex]]));
+        Tree = all.FilterEvents(e => ProbabilityByEvent[e].MaxValue > 0);
+        PrunedTree = Tree.WithoutNegligibleGates(e => ProbabilityByEvent[e].MaxValue);
+    }
+
+    /// <summary>The tree without events of probability zero.</summary>
+    public SystemTree Tree { get; }
+
+    /// <summary>The tree without redundant branches that are too improbable to change any reported digit.</summary>
+    public SystemTree PrunedTree { get; }
+
+    public Dictionary<SystemEvent, UnavailabilityRange> ProbabilityByEvent { get; }
+}

@@ -1,0 +1,98 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Calls;
+
+/// <summary>
+/// The calls between components that serve requests. It includes dependencies of any strength, except those used only at
+/// startup or by incidental background work.
+/// </summary>
+internal sealed class ComponentCallGraph
+{
+    private readonly List<ComponentCall>[] _callsByCaller;
+
+    public ComponentCallGraph(TargetIndex index)
+    {
+        Index = index;
+        _callsByCaller = [.. index.Components.Select(_ => new List<ComponentCall>())];
+        foreach (var dependency in index.Target.Dependencies)
+        {
+            // A call made by a route is attributed to the program that contains the route.
+            var own = index.IndexOf(dependency.From);
+            var from =
+                own < 0 || index.Components[own].PartOf is not { } program || dependency.Targets.Contains(program)
+                    ? own
+                    : index.IndexOf(program);
+            if (from < 0 || !IsOnRequestPath(dependency, index.BackgroundRoles[from]))
+            {
+                continue;
+            }
+
+            foreach (var target in dependency.Targets)
+            {
+                var named = index.IndexOf(target);
+                if (named < 0)
+                {
+                    continue;
+                }
+
+                var to = index.Components[named].PartOf is { } called ? index.IndexOf(called) : named;
+                if (
+                    to != from
+                    && index.Components[to].Kind is not (ComponentKind.Volume or ComponentKind.Node or ComponentKind.Network)
+                )
+                {
+                    _callsByCaller[from].Add(new ComponentCall(from, to, dependency));
+                }
+            }
+        }
+
+        StronglyConnectedGroups = FindStronglyConnectedGroups(index, _callsByCaller);
+    }
+
+    public TargetIndex Index { get; }
+
+    /// <summary>
+    /// For each component, the number of its strongly connected component, or -1 if no entry point reaches it. Callers have
+    /// higher numbers than their callees, and components in a call cycle share a number.
+    /// </summary>
+    public int[] StronglyConnectedGroups { get; }
+
+    public IReadOnlyList<ComponentCall> GetOutgoingCalls(int component) => _callsByCaller[component];
+
+    private static bool IsOnRequestPath(Dependency dependency, BackgroundWork.BackgroundRole background) =>
+        (dependency.Phase & UsagePhases.Request) != 0
+        || ((dependency.Phase & UsagePhases.Background) != 0 && background == BackgroundWork.BackgroundRole.Essential);
+
+    /// <summary>Converts the calls to a function graph, to reuse the cycle detection of <see cref="EvaluationOrder"/>.</summary>
+    private static int[] FindStronglyConnectedGroups(TargetIndex index, List<ComponentCall>[] hops)
+    {
+        var count = hops.Length;
+        var start = new int[count + 1];
+        for (var c = 0; c < count; c++)
+        {
+            start[c + 1] = start[c] + hops[c].Count;
+        }
+
+        int[] identity = [.. Enumerable.Range(0, count)];
+        var graph = new FunctionGraph
+        {
+            Index = index,
+            Mode = OperationMode.Read,
+            Case = AnalysisCase.WorstCase,
+            FunctionCount = count,
+            ComponentByFunction = identity,
+            PrimaryFunctionByComponent = identity,
+            Redundancy = [],
+            HardEdgeOffsets = start,
+            HardEdgeTargets = [.. hops.SelectMany(h => h).Select(h => h.To)],
+            DependencyByHardEdge = [],
+            GateOffsets = new int[count + 1],
+            GateThresholds = [],
+            DependencyByGate = [],
+            GateChildOffsets = [0],
+            GateChildFunctions = [],
+        };
+        var roots = index.Target.EntryPoints.Select(e => index.IndexOf(e.ComponentId)).Where(c => c >= 0).Distinct();
+        return new EvaluationOrder(graph, roots).GroupByVertex;
+    }
+}

@@ -1,0 +1,88 @@
+namespace Spof.Analysis.Calls;
+
+/// <summary>
+/// The retry and timeout problems on the request paths of one entry point. The paths themselves are not retained.
+/// </summary>
+internal sealed class EntryPointCallAnalysis
+{
+    private readonly ComponentCallGraph _graph;
+
+    public EntryPointCallAnalysis(ComponentCallGraph graph, EntryPoint entryPoint, int entry)
+    {
+        _graph = graph;
+        EntryPoint = entryPoint;
+        var paths = new RequestPaths(graph, entry);
+        var worst = new WorstRetryPaths(paths);
+        RetryAmplificationPaths = [.. RetryAmplificationPath.FindReportablePaths(paths, worst)];
+        TimeoutConflicts = [.. TimeoutConflictFinder.FindConflicts(paths)];
+        CallsWithoutTimeout = [.. UnboundedWaitFinder.FindCallsWithoutTimeout(paths)];
+        Assessment = CreateAssessment(paths, worst);
+    }
+
+    public EntryPoint EntryPoint { get; }
+
+    public ImmutableArray<RetryAmplificationPath> RetryAmplificationPaths { get; }
+
+    public ImmutableArray<TimeoutConflictFinder.TimeoutConflict> TimeoutConflicts { get; }
+
+    public ImmutableArray<ComponentCall> CallsWithoutTimeout { get; }
+
+    public RequestAssessment Assessment { get; }
+
+    private RequestAssessment CreateAssessment(RequestPaths paths, WorstRetryPaths worst)
+    {
+        // The edge from a route to its proxy is not a network call.
+        var hops = paths
+            .Calls.Where(h => h.ClientResilience is not null || _graph.Index.Components[h.From].Kind != ComponentKind.Route)
+            .ToArray();
+        var retriedCalls = hops.Where(h => h.HasRetries).ToArray();
+        return new RequestAssessment
+        {
+            EntryPointId = EntryPoint.Id,
+            Most = retriedCalls.Length == 0 ? null : FindLargestAmplification(paths, worst),
+            Late =
+            [
+                .. TimeoutConflicts
+                    .Select(c => new TimeoutInversion(
+                        GetComponentId(c.OuterCall.To),
+                        GetComponentId(c.OuterCall.From),
+                        c.OuterTimeoutSeconds,
+                        GetComponentId(c.InnerCalls[0].To),
+                        c.InnerCalls[0].ClientResilience!.TotalSeconds
+                    ))
+                    .OrderBy(c => c.ComponentId, StringComparer.Ordinal),
+            ],
+            Unlimited =
+            [
+                .. CallsWithoutTimeout.Select(h => new CallHop(GetComponentId(h.From), GetComponentId(h.To), h.Attempts)),
+            ],
+            Hops = hops.Length,
+            HopsTimed = hops.Count(h => h.MaxWaitSeconds is not null || h.ClientResilience?.TimeoutSeconds is not null),
+            HopsRepeated = retriedCalls.Length,
+            HopsBroken = retriedCalls.Count(h => h.ClientResilience?.HasCircuitBreaker == true),
+        };
+    }
+
+    private RetryAmplification FindLargestAmplification(RequestPaths paths, WorstRetryPaths worst)
+    {
+        var counts = new RetryCallCounts(paths);
+        var mostCalled = paths
+            .Components.Where(c => worst.GetMaxFactor(c) > 1)
+            .OrderByDescending(c => counts[c])
+            .ThenByDescending(worst.GetMaxFactor)
+            .ThenBy(c => c)
+            .First();
+        return new RetryAmplification(
+            GetComponentId(mostCalled),
+            counts[mostCalled],
+            worst.GetMaxFactor(mostCalled),
+            [
+                .. worst
+                    .GetMaxFactorPath(mostCalled)
+                    .Select(h => new CallHop(GetComponentId(h.Hop.From), GetComponentId(h.Hop.To), h.Attempts)),
+            ]
+        );
+    }
+
+    private string GetComponentId(int component) => _graph.Index.Components[component].Id;
+}

@@ -1,0 +1,137 @@
+using Spof.Analysis.Graphs;
+using Spof.Analysis.Scenarios;
+
+namespace Spof.Analysis.Calls;
+
+/// <summary>
+/// Finds the entry points whose state after a failure is unknown, because they would be down if their unresolved calls led to a
+/// failed component. An instance simulates one failure at a time.
+/// </summary>
+internal sealed class UnresolvedCallSimulator(TargetIndex index)
+{
+    private readonly Lazy<(FunctionGraph Graph, FailurePropagation Propagation)[]> _propagations = new(() =>
+        [
+            .. Modes
+                .Serving.Select(m => FunctionGraphBuilder.Build(index, m, AnalysisCase.WorstCase))
+                .Select(g => (g, new FailurePropagation(g))),
+        ]
+    );
+
+    /// <summary>The unresolved calls of the target, independent of any failure.</summary>
+    public UnresolvedCallIndex UnresolvedCalls { get; } = new(index);
+
+    /// <summary>Returns the entry points whose state is unknown after the given components and domains fail entirely.</summary>
+    /// <param name="nodeIds">The IDs of components and domains. If any ID is neither, the result is empty.</param>
+    public ImmutableArray<UnresolvedCallList> FindUnknownEntryPoints(IReadOnlyCollection<string> nodeIds)
+    {
+        if (UnresolvedCalls.IsEmpty || nodeIds.Any(id => index.IndexOf(id) < 0 && index.Domains.IndexOf(id) < 0))
+        {
+            return [];
+        }
+
+        var components = nodeIds.Select(index.IndexOf).ToArray();
+        if (components.All(c => c >= 0))
+        {
+            return FindUnknownEntryPoints(graph => components.SelectMany(c => GetComponentFunctions(graph, c)));
+        }
+
+        return FindUnknownEntryPoints(
+            FailedNodeSet.FromNodes(index, [.. nodeIds.Select(id => new FailedNode(id))]).GetFailedFunctions
+        );
+    }
+
+    /// <param name="getInitialFailures">Returns the functions of a graph that fail initially.</param>
+    /// <returns>The entry points whose state is unknown, each with the unresolved calls responsible.</returns>
+    public ImmutableArray<UnresolvedCallList> FindUnknownEntryPoints(Func<FunctionGraph, IEnumerable<int>> getInitialFailures)
+    {
+        if (UnresolvedCalls.IsEmpty)
+        {
+            return [];
+        }
+
+        var downEntryPoints = new HashSet<int>();
+        var possiblyDownEntryPoints = new SortedSet<int>();
+        var suspectCalls = new HashSet<int>();
+        foreach (var (graph, propagation) in _propagations.Value)
+        {
+            int[] lost = [.. getInitialFailures(graph).Distinct()];
+            propagation.Run(lost);
+            downEntryPoints.UnionWith(UnresolvedCalls.AffectedEntryPoints.Where(IsDown));
+            suspectCalls.UnionWith(PropagateThroughUnresolvedCalls(graph, propagation, lost));
+            possiblyDownEntryPoints.UnionWith(UnresolvedCalls.AffectedEntryPoints.Where(IsDown));
+
+            bool IsDown(int entryPoint) =>
+                graph.GetEntryPointFunction(index.Target.EntryPoints[entryPoint]) is >= 0 and var function
+                && propagation.IsDown(function);
+        }
+
+        return
+        [
+            .. possiblyDownEntryPoints
+                .Except(downEntryPoints)
+                .Select(e => UnresolvedCalls.GetUnresolvedCalls(e, suspectCalls.Contains))
+                .OfType<UnresolvedCallList>(),
+        ];
+    }
+
+    /// <summary>
+    /// Returns the components whose state is unknown after a failure, each with an unresolved address on its path that may lead
+    /// to something that is down.
+    /// </summary>
+    /// <param name="getInitialFailures">Returns the functions of a graph that fail initially.</param>
+    public Dictionary<int, UnlinkedEndpoint> FindUnknownComponents(Func<FunctionGraph, IEnumerable<int>> getInitialFailures)
+    {
+        var unknown = new Dictionary<int, UnlinkedEndpoint>();
+        foreach (var (graph, propagation) in UnresolvedCalls.IsEmpty ? [] : _propagations.Value)
+        {
+            int[] lost = [.. getInitialFailures(graph).Distinct()];
+            propagation.Run(lost);
+            var down = propagation.DownFunctions.ToHashSet();
+            var calls = PropagateThroughUnresolvedCalls(graph, propagation, lost).ToLookup(UnresolvedCalls.GetCaller);
+            var origins = new Dictionary<int, int>();
+            foreach (var function in propagation.DownFunctions.Where(f => !down.Contains(f)))
+            {
+                // A function fails after its cause, so the call responsible for the cause is already known.
+                var component = graph.ComponentByFunction[function];
+                origins[function] = calls.Contains(component)
+                    ? calls[component].Min()
+                    : origins.GetValueOrDefault(propagation.GetCause(function), calls.First().First());
+                if (graph.Mode != OperationMode.Read || !graph.IsPrimary(function))
+                {
+                    unknown.TryAdd(component, UnresolvedCalls.GetEndpoint(origins[function]));
+                }
+            }
+        }
+
+        return unknown;
+    }
+
+    /// <summary>
+    /// Fails every caller whose unresolved call may reach a failed component, until nothing more fails. Returns those calls.
+    /// </summary>
+    private HashSet<int> PropagateThroughUnresolvedCalls(FunctionGraph graph, FailurePropagation propagation, int[] lost)
+    {
+        var suspectCalls = new HashSet<int>();
+        while (true)
+        {
+            int[] more =
+            [
+                .. UnresolvedCalls
+                    .FindCallsThatMayReach(propagation.DownFunctions.Select(f => graph.ComponentByFunction[f]))
+                    .Where(c => !suspectCalls.Contains(c)),
+            ];
+            if (more.Length == 0)
+            {
+                return suspectCalls;
+            }
+
+            suspectCalls.UnionWith(more);
+            propagation.Run(
+                lost.Concat(suspectCalls.SelectMany(c => GetComponentFunctions(graph, UnresolvedCalls.GetCaller(c)))).Distinct()
+            );
+        }
+    }
+
+    private static int[] GetComponentFunctions(FunctionGraph graph, int component) =>
+        [component, graph.PrimaryFunctionByComponent[component]];
+}

@@ -1,0 +1,335 @@
+namespace Spof.Analysis.Changes;
+
+/// <summary>Compares an assessment with a baseline to find what a change makes worse.</summary>
+public sealed class BaselineComparison
+{
+    private readonly Assessment _current;
+    private readonly Baseline _baseline;
+    private readonly HashSet<string?> _targetIds;
+    private readonly Dictionary<(string? Target, string Id), EntryPoint> _entryPoints;
+    private readonly ILookup<(string? Target, string Whole), BaselineEntryPoint> _baselineEntryPointsById;
+    private readonly ILookup<string, BaselineEntryPoint> _baselineEntryPointsByName;
+    private readonly Dictionary<string, BaselineFinding> _currentFindingsByFingerprint;
+    private readonly Dictionary<string, Lazy<ServiceMap>> _serviceMapsByTarget;
+
+    private BaselineComparison(Assessment now, Baseline before)
+    {
+        (_current, _baseline) = (now, before);
+        _targetIds = [.. now.System.AnalyzedTargets.Select(t => t.Id)];
+        _entryPoints = now
+            .System.AnalyzedTargets.SelectMany(t => t.EntryPoints, (t, e) => (Key: ((string?)t.Id, e.Id), e))
+            .DistinctBy(e => e.Key)
+            .ToDictionary();
+        _baselineEntryPointsById = before.EntryPoints.ToLookup(e => ((string?)e.TargetId, GetBaseEntryPointId(e.Id, e.Routes)));
+        _baselineEntryPointsByName = before.EntryPoints.ToLookup(e => e.Name, StringComparer.Ordinal);
+        _serviceMapsByTarget = now
+            .System.AnalyzedTargets.DistinctBy(t => t.Id)
+            .ToDictionary(t => t.Id, t => new Lazy<ServiceMap>(() => new(t)));
+        _currentFindingsByFingerprint = BaselineBuilder
+            .GetFindings(now)
+            .DistinctBy(f => f.Fingerprint)
+            .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
+    }
+
+    /// <summary>Compares a result with a baseline.</summary>
+    /// <param name="now">The result after the change.</param>
+    /// <param name="before">The state before the change.</param>
+    /// <param name="applySettings">
+    /// Applies the user's severities and accepted risks to the findings about the change; null for none.
+    /// </param>
+    /// <returns>
+    /// The result with its <see cref="Assessment.Changes"/>, with the findings of <see cref="ChangeRuleIds"/>, and with a mark on
+    /// each finding that the baseline has.
+    /// </returns>
+    public static Assessment Compare(Assessment now, Baseline before, Func<Assessment, Assessment>? applySettings = null)
+    {
+        // A stored result may come from an earlier comparison.
+        var plain = now with { Findings = now.Findings.RemoveAll(f => ChangeRuleIds.Contains(f.RuleId)) };
+        return new BaselineComparison(plain, before).CompareWithBaseline(applySettings ?? (assessment => assessment));
+    }
+
+    /// <summary>
+    /// Records the findings that disappear or become less severe only because <c>spof.yml</c> changed. They no longer count as
+    /// resolved.
+    /// </summary>
+    /// <param name="compared">The result of <see cref="Compare"/>.</param>
+    /// <param name="withEarlierSettings">
+    /// The result of the same comparison, with the files scanned under the baseline's settings.
+    /// </param>
+    public static Assessment AddFindingsHiddenBySettings(Assessment compared, Assessment withEarlierSettings)
+    {
+        var levels = compared.AnalyzedFindings.ToLookup(f => f.Fingerprint, f => f.Level, StringComparer.Ordinal);
+        ImmutableArray<Finding> hidden =
+        [
+            .. withEarlierSettings.UnacceptedFindings.Where(f =>
+                f.Level >= FindingLevel.Warning && levels[f.Fingerprint].All(level => level < f.Level)
+            ),
+        ];
+        var fingerprints = hidden.Select(f => f.Fingerprint).ToHashSet(StringComparer.Ordinal);
+        var changes = compared.Changes!.Findings.RemoveAll(c =>
+            c.Kind is FindingChangeKind.Better or FindingChangeKind.Gone && fingerprints.Contains(c.Before!.Fingerprint)
+        );
+        return compared with { Changes = compared.Changes with { Findings = changes, Hidden = hidden } };
+    }
+
+    /// <summary>Returns the ID of an entry point without the '#' suffix that selects some of its routes.</summary>
+    private static string GetBaseEntryPointId(string id, ImmutableArray<string> routes) =>
+        routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
+
+    private static IEnumerable<(string Target, Component Part)> GetComponentsThatCanFail(Assessment assessment) =>
+        assessment.System.AnalyzedTargets.SelectMany(t => t.Components.Where(c => c.CanFail), (t, c) => (t.Id, c));
+
+    /// <summary>Returns the yearly downtime of each entry point, using the worse of reads and writes.</summary>
+    private static Dictionary<(string? Target, string Id), (double? Minutes, bool IsStated)> GetDowntimesByEntryPoint(
+        Assessment assessment
+    ) =>
+        assessment
+            .Targets.SelectMany(
+                t => t.Availability?.EntryPoints ?? [],
+                (t, e) => (Key: ((string?)t.TargetId, e.EntryPointId), Estimate: e)
+            )
+            .GroupBy(e => e.Key, e => e.Estimate)
+            .ToDictionary(
+                modes => modes.Key,
+                modes =>
+                    (
+                        modes.All(e => e.Percent is not null)
+                            ? EntryPointAvailability.GetDowntimeMinutesPerYear(modes.Min(e => e.Percent!.Value))
+                            : (double?)null,
+                        modes.All(e => e.IsStated)
+                    )
+            );
+
+    private Assessment CompareWithBaseline(Func<Assessment, Assessment> applySettings)
+    {
+        var baselineByFingerprint = MatchBaselineFindings();
+        var changes = _current
+            .AnalyzedFindings.Select(f => DescribeFindingChange(f, baselineByFingerprint.GetValueOrDefault(f.Fingerprint)))
+            .OfType<FindingChange>()
+            .ToList();
+        var newOrWorseFingerprints = changes
+            .Where(c => c.Kind <= FindingChangeKind.Worse)
+            .Select(c => c.Now!.Fingerprint)
+            .ToHashSet(StringComparer.Ordinal);
+        ImmutableArray<Gap> broken = [.. _current.System.Gaps.Where(g => g.IsError).ExceptBy(_baseline.Broken, g => g.At.Path)];
+
+        // Components declared in an unreadable file would wrongly appear to be removed.
+        var changeAssessment = applySettings(
+            _current with
+            {
+                Findings = broken.IsEmpty ? ChangeFindings.Find(_current.System, _baseline, changes) : [],
+            }
+        );
+        changes.InsertRange(0, changeAssessment.AnalyzedFindings.Select(f => DescribeFindingChange(f, null)!));
+        changes.AddRange(
+            _baseline
+                .Findings.ExceptBy(baselineByFingerprint.Values.Select(f => f.Fingerprint), f => f.Fingerprint)
+                .OrderByDescending(f => f.Level)
+                .Select(f => new FindingChange(FindingChangeKind.Gone, null, f, []))
+        );
+
+        // A finding that disappears behind an outage is not resolved.
+        if (
+            changeAssessment.UnacceptedFindings.Any(f =>
+                f is { RuleId: ChangeRuleIds.Outage or ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning }
+            )
+        )
+        {
+            changes.RemoveAll(c => c.Kind is FindingChangeKind.Uncertain or FindingChangeKind.Better or FindingChangeKind.Gone);
+        }
+
+        return _current with
+        {
+            Findings =
+            [
+                .. changeAssessment.Findings,
+                .. _current.Findings.Select(f =>
+                    f with
+                    {
+                        IsInBaseline =
+                            baselineByFingerprint.ContainsKey(f.Fingerprint)
+                            && !newOrWorseFingerprints.Contains(f.Fingerprint)
+                            && (f.Acceptance is null || f.IsAccepted),
+                    }
+                ),
+            ],
+            Changes = new()
+            {
+                Findings = [.. changes.OrderBy(c => c.Kind)],
+                Downtimes = [.. GetSortedDowntimeChanges()],
+                Parts = _baseline.Source is { } source ? [.. FindComponentChanges(source)] : [],
+                Broken = broken,
+                KnownBefore = GetBaselineCoverageIfReduced(),
+            },
+        };
+    }
+
+    private IEnumerable<DowntimeChange> GetSortedDowntimeChanges() =>
+        _baseline.Source is { } source
+            ? FindDowntimeChanges(source).Distinct().OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)
+            : Enumerable.Empty<DowntimeChange>();
+
+    /// <summary>Returns the coverage of the baseline if the change reduced it; otherwise, null.</summary>
+    private double? GetBaselineCoverageIfReduced()
+    {
+        if (_baseline.Source is not { } source)
+        {
+            return null;
+        }
+
+        var (baseline, current) = (source.System.Coverage, _current.System.Coverage);
+        return current.UnknownCount > baseline.UnknownCount && current.Share < baseline.Share ? baseline.Share : null;
+    }
+
+    /// <summary>
+    /// Maps the fingerprint of each current finding to its baseline finding. Fingerprints change when a folder or namespace is
+    /// renamed, so the remaining findings are matched by rule and name when that is unambiguous.
+    /// </summary>
+    private Dictionary<string, BaselineFinding> MatchBaselineFindings()
+    {
+        var earlier = _baseline
+            .Findings.Where(f => _currentFindingsByFingerprint.ContainsKey(f.Fingerprint))
+            .DistinctBy(f => f.Fingerprint)
+            .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
+        var retainedTargetIds = _baseline.EntryPoints.Select(e => (string?)e.TargetId).Where(_targetIds.Contains).ToHashSet();
+        var unmatchedBaselineFindings = _baseline
+            .Findings.Where(f => f.TargetId is not null && !_currentFindingsByFingerprint.ContainsKey(f.Fingerprint))
+            .ToLookup(GetFallbackMatchKey);
+        foreach (
+            var same in _currentFindingsByFingerprint
+                .Values.Where(f => f.TargetId is not null && !earlier.ContainsKey(f.Fingerprint))
+                .ToLookup(GetFallbackMatchKey)
+                .Where(same => same.Count() == unmatchedBaselineFindings[same.Key].Count())
+        )
+        {
+            foreach (
+                var (now, before) in same.OrderBy(f => f.Level)
+                    .Zip(unmatchedBaselineFindings[same.Key].OrderBy(f => f.Level))
+                    .Where(pair => (pair.First.TargetId, pair.First.NodeId) != (pair.Second.TargetId, pair.Second.NodeId))
+            )
+            {
+                earlier.Add(now.Fingerprint, before);
+            }
+        }
+
+        return earlier;
+
+        (string, string?, FailureClass?, string?) GetFallbackMatchKey(BaselineFinding finding)
+        {
+            var target = retainedTargetIds.Contains(finding.TargetId) ? finding.TargetId : null;
+
+            // The host of a Compose project has the name of the project, which is also in the id of the target.
+            var isNamedAfterTarget =
+                finding.Class == FailureClass.Host
+                && finding.TargetId!.EndsWith($":{finding.NodeName}", StringComparison.Ordinal);
+            return (finding.RuleId, isNamedAfterTarget ? null : finding.NodeName, finding.Class, target);
+        }
+    }
+
+    private FindingChange? DescribeFindingChange(Finding now, BaselineFinding? before)
+    {
+        var stopped = (before?.Stops ?? []).ToHashSet(StringComparer.Ordinal);
+        var added =
+            from id in before is null ? [] : now.Stops
+            let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
+            where
+                entryPoint is not null && FindBaselineEntryPoints(before!.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
+            select id;
+        var alsoStops = DescribeAffectedServices(now.TargetId, [.. added]);
+        return ClassifyChange(now, before, affectsMoreEntryPoints: !alsoStops.IsEmpty) is { } kind
+            ? new(kind, now, before, alsoStops)
+            : null;
+    }
+
+    private FindingChangeKind? ClassifyChange(Finding now, BaselineFinding? before, bool affectsMoreEntryPoints)
+    {
+        if (now.IsAccepted)
+        {
+            return before?.IsAccepted == true && !affectsMoreEntryPoints ? null : FindingChangeKind.Accepted;
+        }
+
+        if (before is null or { IsAccepted: true })
+        {
+            return FindingChangeKind.New;
+        }
+
+        if (now.Level < before.Level)
+        {
+            return now.Verdict == OutageCertainty.Possible ? FindingChangeKind.Uncertain : FindingChangeKind.Better;
+        }
+
+        var current = _currentFindingsByFingerprint[now.Fingerprint];
+        var hasFewerInstances = now.IsCertainSingleFailure && current.Instances < before.Instances;
+        if (
+            now.Level > before.Level
+            || affectsMoreEntryPoints
+            || hasFewerInstances
+            || current.CheckedDependencies > before.CheckedDependencies
+        )
+        {
+            return FindingChangeKind.Worse;
+        }
+
+        return now.PrimaryEvidence?.At.Path != before.Path ? FindingChangeKind.Moved : null;
+    }
+
+    private ImmutableArray<string> DescribeAffectedServices(string? targetId, string[] entryPointIds) =>
+        entryPointIds.Length == 0
+            ? []
+            : [.. _serviceMapsByTarget[targetId!].Value.GetImpactOfEntryPoints(entryPointIds).Select(s => s.Describe())];
+
+    /// <summary>Returns the baseline entry points that served some of the same requests, matched by ID or else by name.</summary>
+    private IEnumerable<BaselineEntryPoint> FindBaselineEntryPoints(string? target, EntryPoint now) =>
+        _baselineEntryPointsById[(target, GetBaseEntryPointId(now.Id, now.Routes))]
+            .DefaultIfEmpty()
+            .SelectMany(known =>
+                known is not null ? [known] : _baselineEntryPointsByName[now.Name].Where(e => e.TargetId == target)
+            )
+            .Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
+
+    private IEnumerable<DowntimeChange> FindDowntimeChanges(Assessment source)
+    {
+        var (before, now) = (GetDowntimesByEntryPoint(source), GetDowntimesByEntryPoint(_current));
+        return from entryPoint in _entryPoints
+            let earlier = FindBaselineEntryPoints(entryPoint.Key.Target, entryPoint.Value)
+                .Select(e => before.GetValueOrDefault((e.TargetId, e.Id)))
+                .OrderBy(e => e.Minutes ?? double.MaxValue)
+                .ToArray()
+            where earlier.Length > 0
+            let estimate = now.GetValueOrDefault(entryPoint.Key)
+            let change = new DowntimeChange(
+                _serviceMapsByTarget[entryPoint.Key.Target!].Value.GetLabel(entryPoint.Value),
+                earlier[0].Minutes,
+                estimate.Minutes,
+                earlier[0].IsStated && estimate.IsStated
+            )
+            where
+                DowntimeFormatter.FormatPerYear(change.Before, change.IsStated)
+                != DowntimeFormatter.FormatPerYear(change.Now, change.IsStated)
+            select change;
+    }
+
+    private IEnumerable<ComponentChange> FindComponentChanges(Assessment source)
+    {
+        var hasSeveralTargets = _targetIds.Count > 1;
+        var (before, now) = (
+            GetComponentsThatCanFail(source).ToLookup(GetMatchKey, p => p.Part),
+            GetComponentsThatCanFail(_current).ToLookup(GetMatchKey, p => p.Part)
+        );
+        return from key in now.Concat(before).Select(same => same.Key).Distinct()
+            let was = before[key].FirstOrDefault()
+            let part = now[key].FirstOrDefault()
+            where $"{was?.Instances}" != $"{part?.Instances}"
+            let either = part ?? was!
+            select new ComponentChange(
+                either.Id,
+                either.Name,
+                either.Kind == ComponentKind.ThirdParty,
+                was?.Instances,
+                part?.Instances
+            );
+
+        (string?, string) GetMatchKey((string Target, Component Part) one) =>
+            (hasSeveralTargets ? one.Target : null, one.Part.Name);
+    }
+}

@@ -1,0 +1,300 @@
+namespace Spof.Analysis.Changes;
+
+/// <summary>SPOF7071: a change makes a fact unknown on which the result depends.</summary>
+/// <param name="diff">The result and its baseline.</param>
+/// <param name="outages">The outages that were already reported.</param>
+internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages)
+{
+    public List<ChangeFinding> FindAll(IEnumerable<FindingChange> changes, bool hasOutage)
+    {
+        List<ChangeFinding> found =
+        [
+            .. FindUnknownRedundancy(),
+            .. diff.Components.SelectMany(FindMissingObjects),
+            .. diff.Components.Select(FindUnmatchedProject).OfType<ChangeFinding>(),
+            .. FindNewUnresolvedAddresses(),
+            .. FindRemovalsWithUnresolvedCallers(),
+            .. FindPartlyStoppedComponents(),
+            .. changes.Select(FindNewlyUncertainFailure).OfType<ChangeFinding>(),
+        ];
+
+        // Any other finding is the likely reason why a store has lost its callers.
+        return found.Count > 0 || hasOutage ? found : [.. FindStoresWithoutCallers()];
+    }
+
+    /// <summary>
+    /// Drops one item of <paramref name="added"/> for each removed item with the same key, treating the pair as a rename.
+    /// </summary>
+    private static List<T> RemoveRenamed<T, TEarlier, TKey>(
+        IEnumerable<T> added,
+        List<TEarlier> removed,
+        Func<T, TEarlier> getFacts,
+        Func<TEarlier, TKey> getKey
+    )
+        where TKey : notnull
+    {
+        var available = removed.GroupBy(getKey).ToDictionary(same => same.Key, same => new Queue<TEarlier>(same));
+        List<T> rest = [.. added.Where(item => available.GetValueOrDefault(getKey(getFacts(item)))?.TryDequeue(out _) != true)];
+        removed.Clear();
+        removed.AddRange(available.Values.SelectMany(same => same));
+        return rest;
+    }
+
+    private static string DescribeLinkFix(UnlinkedEndpoint endpoint) =>
+        $"Set the address, or add a link in spof.yml. The entry is links: [{{ from: '{endpoint.From}', to: 'host:NAME' }}].";
+
+    /// <summary>
+    /// Reports a single point of failure that changed from certain to possible, which would otherwise count as an improvement.
+    /// </summary>
+    private static ChangeFinding? FindNewlyUncertainFailure(FindingChange change)
+    {
+        if (
+            change
+            is not {
+                Kind: FindingChangeKind.Uncertain,
+                Level: >= FindingLevel.Warning,
+                Now: { Class: <= FailureClass.ThirdParty } finding
+            }
+        )
+        {
+            return null;
+        }
+
+        var reason = finding.Unknowns is [var unknown, ..] ? $": {unknown.Reason}" : "";
+        var problem = $"'{finding.NodeName}' was a single point of failure, and whether it still is one is unknown{reason}.";
+        ImmutableArray<Evidence> chain = finding.PrimaryEvidence is { } place ? [place, .. finding.Chain.Remove(place)] : [];
+        return new(ChangeRuleIds.NewUnknown, finding.NodeId, finding.NodeName, problem, finding.Fix, chain)
+        {
+            TargetId = finding.TargetId,
+        };
+    }
+
+    private IEnumerable<ChangeFinding> FindUnknownRedundancy()
+    {
+        var added = diff
+            .Components.Where(c => c.Facts is { IsRedundancyKnown: false, Usage: not ComponentUsage.Optional })
+            .ToLookup(c => diff.FindBaselineComponent(c) is null);
+        List<BaselineComponent> removed =
+        [
+            .. diff.Baseline.Components.Where(c => !c.IsRedundancyKnown && !diff.FindCurrentComponents(c).Any()),
+        ];
+        var existing = added[false]
+            .Where(c => diff.FindBaselineComponent(c) is { IsRedundancyKnown: true } || IsNewlyRequired(c));
+        var newComponents = RemoveRenamed(added[true].Where(IsNewlyRequired), removed, c => c.Facts, c => c.Kind);
+        foreach (var component in existing.Concat(newComponents))
+        {
+            var unknown = OutcomeRelevantValues.Enumerate([component.Component], []).OfType<UnknownFact>().First();
+            var reason = component.Component.Instances is { Min: null, Reason: { } known } ? known : unknown.Reason;
+            var problem = $"{Phrases.Capitalize(unknown.What)} is unknown: {reason}.";
+            var fix =
+                $"Set it in the manifest, or under 'nodes' in spof.yml. The entry starts with match: '{component.Facts.Id}'.";
+            yield return ChangeFinding.Create(ChangeRuleIds.NewUnknown, component, problem, fix, component.Component.Evidence);
+        }
+
+        bool IsNewlyRequired(ComponentState component) =>
+            component.Facts.Usage == ComponentUsage.Required
+            && diff.FindBaselineComponent(component)?.Usage != ComponentUsage.Required;
+    }
+
+    /// <summary>
+    /// Reports required objects, such as Secrets, that are no longer declared. References to undeclared objects are common, so
+    /// one is reported only if the number of declared objects has dropped.
+    /// </summary>
+    private IEnumerable<ChangeFinding> FindMissingObjects(ComponentState current)
+    {
+        if (
+            current.Facts.Usage == ComponentUsage.Optional
+            || diff.FindBaselineComponent(current) is not { } earlier
+            || earlier.DeclaredObjects <= current.Facts.DeclaredObjects
+        )
+        {
+            yield break;
+        }
+
+        var newlyMissing = (current.Component.RequiredObjects ?? []).Where(o =>
+            !o.IsDeclared && !earlier.MissingObjects.Contains(o.Name)
+        );
+        foreach (var required in newlyMissing)
+        {
+            const string Fix = "Declare it, or accept the change if it is created elsewhere.";
+            var problem =
+                $"'{current.Facts.Name}' cannot start without {required.Name}, which the scanned files no longer declare.";
+            Evidence[] chain = [ChangeFinding.CreateEvidence(required.At, required.Name)];
+            yield return ChangeFinding.Create(ChangeRuleIds.NewUnknown, current, problem, Fix, chain) with
+            {
+                FingerprintDiscriminator = required.Name,
+            };
+        }
+    }
+
+    private ChangeFinding? FindUnmatchedProject(ComponentState current)
+    {
+        if (
+            current is not { Component.CanFail: true, Facts: { Projects.IsEmpty: true, Usage: not ComponentUsage.Optional } }
+            || diff.FindBaselineComponent(current) is not { IsDeployed: true, Projects: [var id, ..] }
+            || diff.System.Projects.FirstOrDefault(p => p.Id == id) is not { } project
+        )
+        {
+            return null;
+        }
+
+        var problem =
+            $"'{current.Facts.Name}' no longer matches the project {project.AssemblyName}, so its dependencies are unknown.";
+        return ChangeFinding.Create(
+            ChangeRuleIds.NewUnknown,
+            current,
+            problem,
+            "Check its image and its Dockerfile.",
+            current.Component.Evidence
+        ) with
+        {
+            FingerprintDiscriminator = id,
+        };
+    }
+
+    private IEnumerable<ChangeFinding> FindNewUnresolvedAddresses()
+    {
+        var current = diff.Targets.SelectMany(t => t.UnresolvedAddresses).Select(a => a.Facts);
+        List<BaselineAddress> removed = [.. diff.Baseline.Unresolved.Where(a => a.IsRequired).Except(current)];
+        var added = diff.NewUnresolvedAddresses.Where(a => a.Facts.IsRequired && !outages.IsReported(a));
+        added = RemoveRenamed(added, removed, a => a.Facts, a => (a.Text, a.Technology));
+        added = RemoveRenamed(added, removed, a => a.Facts, a => (a.Caller, a.Technology));
+        foreach (var address in added.Where(IsLikelyCalled))
+        {
+            var (caller, endpoint) = (address.Target.Services.GetOwnerId(address.Endpoint.From), address.Endpoint);
+            var problem =
+                $"'{address.Facts.Caller}' may require '{endpoint.Describe()}', whose address is unresolved: {endpoint.Reason}.";
+
+            yield return new(
+                ChangeRuleIds.NewUnknown,
+                caller,
+                address.Facts.Caller,
+                problem,
+                DescribeLinkFix(endpoint),
+                [.. address.Evidence]
+            )
+            {
+                TargetId = address.Target.Target.Id,
+                FingerprintDiscriminator = $"{endpoint.Text}/{endpoint.Technology}",
+            };
+        }
+    }
+
+    /// <summary>
+    /// Reports removals that look safe only because their callers are unresolved: an unresolved address uses a removed host
+    /// name, or may refer to a store that was removed without a replacement.
+    /// </summary>
+    private IEnumerable<ChangeFinding> FindRemovalsWithUnresolvedCallers()
+    {
+        UnresolvedAddressState[] addresses =
+        [
+            .. diff.Targets.SelectMany(t => t.UnresolvedAddresses).Where(a => a.Facts.IsRequired && !outages.IsReported(a)),
+        ];
+        var byName = addresses.ToLookup(a => a.FirstHostLabel, StringComparer.OrdinalIgnoreCase);
+        var byKind = addresses.ToLookup(a => a.Endpoint.Kind);
+        var addedKinds = diff.Components.Where(IsAdded).Select(c => (diff.GetMatchScope(c.Facts), c.Facts.Kind)).ToHashSet();
+        foreach (
+            var earlier in diff.Baseline.Components.Where(c => c is { IsDeployed: true, Usage: not ComponentUsage.Optional })
+        )
+        {
+            var current = diff.FindCurrentComponents(earlier).FirstOrDefault()?.Facts;
+            var lostNames = GetHostNames(earlier)
+                .Except(current is null ? [] : GetHostNames(current), StringComparer.OrdinalIgnoreCase);
+            var isLostStore =
+                current is null
+                && earlier.Kind.IsStore()
+                && earlier.Usage == ComponentUsage.Unknown
+                && !addedKinds.Contains((diff.GetMatchScope(earlier), earlier.Kind));
+            var caller = lostNames.SelectMany(name => byName[name]).FirstOrDefault()
+                ?? (isLostStore ? byKind[earlier.Kind].Concat(byKind[null]).FirstOrDefault() : null);
+            if (caller is not null)
+            {
+                var change = current is null ? "was removed" : $"no longer has the host name '{caller.FirstHostLabel}'";
+                var problem =
+                    $"'{earlier.Name}' {change}, and '{caller.Facts.Caller}' may reach it through the unresolved '{caller.Endpoint.Describe()}'.";
+                yield return new(
+                    ChangeRuleIds.NewUnknown,
+                    earlier.Id,
+                    earlier.Name,
+                    problem,
+                    DescribeLinkFix(caller.Endpoint),
+                    [.. caller.Evidence]
+                )
+                {
+                    TargetId = caller.Target.Target.Id,
+                };
+            }
+        }
+
+        // A Kubernetes workload is reached by the names of its Services, and other components by their own names.
+        static IEnumerable<string> GetHostNames(BaselineComponent component) =>
+            component.GetIds().Any(id => id.StartsWith("k8s:", StringComparison.Ordinal))
+                ? component
+                    .Aliases.Where(id => id.Contains("/Service/", StringComparison.Ordinal))
+                    .Select(SystemDiff.GetLastSegment)
+                : [component.Name];
+    }
+
+    /// <summary>Returns true for a component that is new or that replaces a store with another name.</summary>
+    private bool IsAdded(ComponentState component) =>
+        diff.FindBaselineComponent(component) is not { } earlier || !diff.FindCurrentComponents(earlier).Any();
+
+    private IEnumerable<ChangeFinding> FindPartlyStoppedComponents() =>
+        from component in diff.Components
+        where
+            component.Facts is { IsPartlyStopped: true, Usage: not ComponentUsage.Optional }
+            && diff.FindBaselineComponent(component) is { IsPartlyStopped: false }
+        let unknown = component.Component.Unknowns.First(u => u.What == UnknownFact.RunningSubject)
+        let problem = $"It is unknown whether '{component.Facts.Name}' runs: {unknown.Reason}."
+        select ChangeFinding.Create(
+            ChangeRuleIds.NewUnknown,
+            component,
+            problem,
+            "Keep one definition, or exclude the others in spof.yml.",
+            [ChangeFinding.CreateEvidence(unknown.At!)]
+        );
+
+    /// <summary>
+    /// Reports required stores that no longer have callers, which often means that an address was removed by mistake. Nothing is
+    /// reported if a workload was removed too, or if a store of the same kind was added.
+    /// </summary>
+    private IEnumerable<ChangeFinding> FindStoresWithoutCallers()
+    {
+        if (diff.Baseline.Components.Any(c => c.Kind == ComponentKind.Workload && !diff.FindCurrentComponents(c).Any()))
+        {
+            return [];
+        }
+
+        const string Fix = "Restore the address, or remove the store if it is no longer used.";
+        var addedKinds = diff.Components.Where(IsAdded).Select(c => c.Facts.Kind).ToHashSet();
+        return from target in diff.Targets
+            from store in target.Target.Unreached.Select(target.FindComponent).OfType<ComponentState>()
+            where
+                store.Facts.Kind.IsStore()
+                && diff.FindBaselineComponent(store)?.Usage == ComponentUsage.Required
+                && !addedKinds.Contains(store.Facts.Kind)
+            let problem = $"'{store.Facts.Name}' was required, and now no caller is found."
+            select ChangeFinding.Create(ChangeRuleIds.NewUnknown, store, problem, Fix, store.Component.Evidence);
+    }
+
+    /// <summary>
+    /// Returns true if the address is probably called. A variable that no known client reads counts only if it replaces a known
+    /// dependency.
+    /// </summary>
+    private bool IsLikelyCalled(UnresolvedAddressState address)
+    {
+        if (address.Target.FindComponent(address.Endpoint.From) is not { } caller)
+        {
+            return true;
+        }
+
+        var earlier = diff.FindBaselineComponent(caller);
+        if (earlier is { IsDeployed: true } && !caller.Facts.IsDeployed)
+        {
+            // The caller has lost its whole configuration, which is reported as an outage.
+            return false;
+        }
+
+        return address.Facts.Technology is not null || caller.Facts.Dependencies < earlier?.Dependencies;
+    }
+}

@@ -1,0 +1,89 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.CutSets;
+
+/// <summary>
+/// Detects double failures of domains that are redundant in the report, because the two domains contain a cut set of instances
+/// or third parties that is already listed.
+/// </summary>
+internal sealed class ImpliedDomainPairFilter
+{
+    private readonly FunctionGraph _graph;
+    private readonly FailureEventTable _instanceEvents;
+    private readonly CutSetFamily _instanceCutSets;
+    private readonly ILookup<int, int> _partnersByEvent;
+
+    public ImpliedDomainPairFilter(FunctionGraph graph, FailureEventTable instances, CutSetFamily listed)
+    {
+        _graph = graph;
+        _instanceEvents = instances;
+        _instanceCutSets = listed;
+        _partnersByEvent = listed
+            .Pairs.SelectMany(p =>
+                CutSetFamily.GetFirstEvent(p) == CutSetFamily.GetSecondEvent(p)
+                    ? new[] { (CutSetFamily.GetFirstEvent(p), CutSetFamily.GetSecondEvent(p)) }
+                    :
+                    [
+                        (CutSetFamily.GetFirstEvent(p), CutSetFamily.GetSecondEvent(p)),
+                        (CutSetFamily.GetSecondEvent(p), CutSetFamily.GetFirstEvent(p)),
+                    ]
+            )
+            .ToLookup(p => p.Item1, p => p.Item2);
+    }
+
+    public bool IsImplied(FailureEventTable domains, long pair)
+    {
+        var (a, b) = (
+            domains.GetNodeIndex(CutSetFamily.GetFirstEvent(pair)),
+            domains.GetNodeIndex(CutSetFamily.GetSecondEvent(pair))
+        );
+        return HasFailedInstanceCutSet(_graph.Index.GetComponentsInDomain(a))
+            || HasFailedInstanceCutSet(_graph.Index.GetComponentsInDomain(b));
+
+        bool HasFailedInstanceCutSet(IReadOnlyList<int> components)
+        {
+            foreach (var c in components)
+            {
+                var events = _graph.Redundancy[c].HasPrimary ? 2 : 1;
+                for (
+                    var e = _instanceEvents.InstanceEventByComponent[c];
+                    e < _instanceEvents.InstanceEventByComponent[c] + events;
+                    e++
+                )
+                {
+                    if (_instanceCutSets.HasSingle(e) && IsEventTriggered(e, 1))
+                    {
+                        return true;
+                    }
+
+                    foreach (var other in _partnersByEvent[e])
+                    {
+                        var count = _instanceEvents.GetNodeIndex(other) == c ? 2 : 1;
+                        if (IsEventTriggered(e, count) && IsEventTriggered(other, count))
+                        {
+                            return true;
+                        }
+                    }
+                }
+            }
+
+            return false;
+        }
+
+        int CountFailedInstances(int component) =>
+            _graph.Index.Distributions[component].CountFailedInstances(domains.DomainKind, a, b);
+
+        bool IsEventTriggered(int e, int count)
+        {
+            var component = _instanceEvents.GetNodeIndex(e);
+            var lost = CountFailedInstances(component);
+            if (lost < count)
+            {
+                return false;
+            }
+
+            var isPrimary = _instanceEvents[e].Role is not null;
+            return !isPrimary || _graph.Case == AnalysisCase.WorstCase || lost >= _graph.Redundancy[component].Instances;
+        }
+    }
+}

@@ -1,0 +1,49 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.CutSets;
+
+/// <summary>
+/// The solutions of one mode under optimistic and pessimistic assumptions. Both are the same object when no unknown value
+/// affects the result.
+/// </summary>
+internal sealed record ModeSolutionPair(ModeSolution Optimistic, ModeSolution Pessimistic)
+{
+    /// <param name="index">The target.</param>
+    /// <param name="events">One event table per failure scope.</param>
+    /// <param name="mode">The mode to solve.</param>
+    /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>
+    /// <param name="existingSolutions">Solutions of other modes to reuse. The new solutions are added to this list.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
+    public static ModeSolutionPair Solve(
+        TargetIndex index,
+        FailureEventTable[] events,
+        OperationMode mode,
+        int maxOrder,
+        List<ModeSolution> existingSolutions,
+        CancellationToken cancellation
+    )
+    {
+        var optimistic = Solve(AnalysisCase.BestCase);
+        existingSolutions.Insert(0, optimistic);
+        var pessimistic = Solve(AnalysisCase.WorstCase);
+        if (pessimistic.Families.AsSpan().SequenceEqual(optimistic.Families))
+        {
+            return new(optimistic, optimistic);
+        }
+
+        existingSolutions.Add(pessimistic);
+        return new(optimistic, pessimistic);
+
+        ModeSolution Solve(AnalysisCase reading) =>
+            ModeSolution.Solve(
+                FunctionGraphBuilder.Build(index, mode, reading),
+                events,
+                maxOrder,
+                existingSolutions,
+                cancellation
+            );
+    }
+
+    /// <summary>Returns the optimistic solution for a certain cut set, and the pessimistic solution for a possible one.</summary>
+    public ModeSolution GetSolution(OutageCertainty verdict) => verdict == OutageCertainty.Certain ? Optimistic : Pessimistic;
+}

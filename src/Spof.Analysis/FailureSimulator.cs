@@ -1,0 +1,198 @@
+using Spof.Analysis.Advising;
+using Spof.Analysis.Calls;
+using Spof.Analysis.Capacities;
+using Spof.Analysis.Graphs;
+using Spof.Analysis.Scenarios;
+
+namespace Spof.Analysis;
+
+/// <summary>Simulates the failure of components and failure domains, and reports which entry points go down.</summary>
+public static class FailureSimulator
+{
+    /// <summary>
+    /// Fails all instances of the given components and named domains, and propagates the failure. A soft dependency degrades its
+    /// caller, and an outcome that depends on an unknown value is reported as possibly down.
+    /// </summary>
+    /// <param name="system">The system.</param>
+    /// <param name="targetId">The ID of the deployment target.</param>
+    /// <param name="nodeOrDomainIds">The IDs or aliases of components, and the IDs of domains.</param>
+    /// <param name="fixIds">The IDs of fixes to apply first. Instances that a fix adds do not fail with their component.</param>
+    /// <exception cref="ArgumentException">There is no such target, component, domain or fix.</exception>
+    public static FailureSimulationResult SimulateFailure(
+        SystemModel system,
+        string targetId,
+        IReadOnlyList<string> nodeOrDomainIds,
+        params IReadOnlyList<string> fixIds
+    ) => SimulateFailure(system, targetId, [.. nodeOrDomainIds.Select(id => new FailedNode(id))], fixIds);
+
+    /// <summary>
+    /// Simulates a failure that may affect only some instances of a component. The surviving instances take over its load, up to
+    /// their capacity.
+    /// </summary>
+    /// <inheritdoc cref="SimulateFailure(SystemModel, string, IReadOnlyList{string}, IReadOnlyList{string})"/>
+    public static FailureSimulationResult SimulateFailure(
+        SystemModel system,
+        string targetId,
+        IReadOnlyList<FailedNode> nodes,
+        params IReadOnlyList<string> fixIds
+    )
+    {
+        var target = system.Targets.FirstOrDefault(t => t.Id == targetId)
+            ?? throw new ArgumentException($"There is no target '{targetId}'.", nameof(targetId));
+        var originalIndex = new TargetIndex(target);
+        var index = fixIds.Count == 0 ? originalIndex : new TargetIndex(ApplyFixes(system, originalIndex, fixIds));
+        var failed = FailedNodeSet.FromNodes(index, nodes, originalIndex);
+        failed = failed with { Overloads = ResultingOverloads.Compute(index, failed) };
+        var scenarios = Modes.All.ToDictionary(m => m, m => new ModeSimulation(index, m));
+        foreach (var scenario in scenarios.Values)
+        {
+            scenario.Simulate(failed.GetFailedFunctions);
+        }
+
+        var entryPoints = target.EntryPoints;
+        var unresolvedCallSimulator = new UnresolvedCallSimulator(index);
+        var unresolvedCalls = unresolvedCallSimulator.FindUnknownEntryPoints(failed.GetFailedFunctions);
+        var uncertainEntryPointIds = unresolvedCalls.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
+
+        // A deployed component presumably has a caller. If none was found, any entry point may depend on it.
+        var unreached = failed.Ids.Where(target.Unreached.Contains).Select(index.Services.GetName).FirstOrDefault();
+        var hasUnknownCallers = unreached is not null;
+        var outcomes = entryPoints
+            .SelectMany(e =>
+                Modes.All.Select(m => new EntryPointOutcome(
+                    e.Id,
+                    m,
+                    AdjustForUnresolvedCalls(
+                        scenarios[m].GetEntryPointState(e),
+                        hasUnknownCallers || uncertainEntryPointIds.Contains(e.Id)
+                    )
+                ))
+            )
+            .ToImmutableArray();
+        var worstStates = outcomes
+            .Where(o => o.Mode != OperationMode.Start)
+            .GroupBy(o => o.EntryPointId)
+            .Select(g => (Id: g.Key, State: g.Max(o => o.State)))
+            .ToArray();
+        return new FailureSimulationResult
+        {
+            TargetId = targetId,
+            FailedNodeIds = failed.Ids,
+            PartialFailures =
+            [
+                .. failed
+                    .Components.OrderBy(l => index.Components[l.Key].Id, StringComparer.Ordinal)
+                    .Select(l => DescribePartialFailure(index, l.Key, l.Value))
+                    .OfType<PartialFailure>(),
+            ],
+            Services = new ServiceOutcomeBuilder(
+                index,
+                scenarios,
+                unresolvedCallSimulator.FindUnknownComponents(failed.GetFailedFunctions),
+                unreached
+            ).Create(),
+            Outcomes = outcomes,
+            Steps = CreatePropagationSteps(index, scenarios),
+            Overloads = failed.Overloads.Steps,
+            DownEntryPointIds = [.. worstStates.Where(w => w.State == EntryPointState.Down).Select(w => w.Id)],
+            SurvivingEntryPointIds = [.. worstStates.Where(w => w.State < EntryPointState.Unknown).Select(w => w.Id)],
+            UnknownEntryPoints = unresolvedCalls,
+        };
+    }
+
+    private static EntryPointState AdjustForUnresolvedCalls(EntryPointState known, bool mayDependOnFailure) =>
+        mayDependOnFailure && known < EntryPointState.Unknown ? EntryPointState.Unknown : known;
+
+    /// <summary>Returns the target with the given fixes applied.</summary>
+    /// <exception cref="ArgumentException">There is no such fix.</exception>
+    public static DeploymentTarget ApplyFixes(SystemModel system, DeploymentTarget target, IReadOnlyList<string> fixIds) =>
+        fixIds.Count == 0 ? target : ApplyFixes(system, new TargetIndex(target), fixIds);
+
+    /// <summary>Returns the IDs of the fixes that can be simulated for the given components and domains.</summary>
+    public static ImmutableArray<string> GetFixIds(
+        SystemModel system,
+        DeploymentTarget target,
+        IEnumerable<string> nodeOrDomainIds
+    ) => [.. nodeOrDomainIds.SelectMany(new FixCatalog(new TargetIndex(target), system.Projects).GetFixes).Select(f => f.Id)];
+
+    /// <summary>
+    /// Returns true if all advice in a stored result can be simulated. A damaged result, or one written by another version, can
+    /// refer to unknown fixes.
+    /// </summary>
+    public static bool CanSimulateAllAdvice(Assessment assessment) =>
+        assessment
+            .Targets.Where(answer => !answer.Advice.IsEmpty)
+            .All(answer =>
+            {
+                var target = assessment.System.Targets.First(t => t.Id == answer.TargetId);
+                var fixes = GetFixIds(assessment.System, target, NamedNode.GetAllInTarget(target).Select(node => node.Id));
+                return !answer.Advice.Select(advice => advice.Id).Except(fixes).Any();
+            });
+
+    /// <summary>Returns the IDs of the components and domains that match the text. See <see cref="NodeNameResolver.Find"/>.</summary>
+    public static ImmutableArray<string> FindNodeIds(DeploymentTarget target, string text) =>
+        NodeNameResolver.Find([.. NamedNode.GetAllInTarget(target)], text);
+
+    private static DeploymentTarget ApplyFixes(SystemModel system, TargetIndex originalIndex, IReadOnlyList<string> fixIds)
+    {
+        var catalog = new FixCatalog(originalIndex, system.Projects);
+        return fixIds.Aggregate(originalIndex.Target, (changed, id) => catalog.GetFixById(id).Apply(changed));
+    }
+
+    private static PartialFailure? DescribePartialFailure(TargetIndex index, int componentIndex, int failedInstances)
+    {
+        var component = index.Components[componentIndex];
+        var instances = component.Instances;
+        if (
+            !component.CanFail
+            || Redundancy.IsThirdParty(component)
+            || failedInstances >= (instances.Min ?? instances.Max ?? Redundancy.UnboundedInstances)
+        )
+        {
+            return null;
+        }
+
+        var load = SurvivorLoadCalculator.ComputeLoadAfterFailure(component, failedInstances);
+        return new(
+            component.Id,
+            failedInstances,
+            instances,
+            load,
+            load is null ? SurvivorLoadCalculator.DescribeUnknownLoad(component) : load.Reason
+        );
+    }
+
+    private static ImmutableArray<FailurePropagationStep> CreatePropagationSteps(
+        TargetIndex index,
+        Dictionary<OperationMode, ModeSimulation> scenarios
+    )
+    {
+        var steps = new List<FailurePropagationStep>();
+        for (var c = 0; c < index.Components.Length; c++)
+        {
+            var failures = Modes
+                .Serving.Select(m => (Mode: m, Fall: scenarios[m].GetComponentState(c)))
+                .Where(f => f.Fall.State != EntryPointState.Up)
+                .ToArray();
+            if (failures.Length == 0)
+            {
+                continue;
+            }
+
+            var state = failures.Max(f => f.Fall.State);
+            var worst = failures.Where(f => f.Fall.State == state).ToArray();
+            var first = worst.MinBy(f => f.Fall.Round);
+            steps.Add(
+                new FailurePropagationStep(
+                    first.Fall.Round,
+                    index.Components[c].Id,
+                    state,
+                    [.. worst.Select(f => f.Mode)],
+                    first.Fall.Cause < 0 ? null : index.Components[first.Fall.Cause].Id
+                )
+            );
+        }
+
+        return [.. steps.OrderBy(s => s.Round).ThenByDescending(s => s.State).ThenBy(s => s.ComponentId, StringComparer.Ordinal)];
+    }
+}

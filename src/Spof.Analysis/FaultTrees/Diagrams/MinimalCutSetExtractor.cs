@@ -1,0 +1,78 @@
+namespace Spof.Analysis.FaultTrees.Diagrams;
+
+/// <summary>Extracts the minimal cut sets from the BDD of a top event.</summary>
+/// <remarks>
+/// A set that contains a variable is minimal only if it does not cause the top event without that variable. See A. Rauzy,
+/// <em>New algorithms for fault trees analysis</em>, Reliability Engineering and System Safety 40 (1993).
+/// </remarks>
+internal sealed class MinimalCutSetExtractor(CutSetZddBuilder sets, DecisionDiagram function)
+{
+    private const int RemoveSatisfyingOperation = 1;
+    private readonly DiagramOperationCache _operationCache = new();
+
+    /// <returns>The root of the cut set ZDD, or <see cref="DiagramNodeStore.NodeLimitReached"/> if the node limit is reached.</returns>
+    public int Build()
+    {
+        var solutions = new int[function.NodeCount];
+        solutions[1] = 1;
+        for (var node = 2; node < function.NodeCount; node++)
+        {
+            var low = solutions[function.LowChildren[node]];
+            var high = RemoveSatisfyingSets(solutions[function.HighChildren[node]], function.LowChildren[node]);
+            solutions[node] = sets.TruncateToOrder(sets.GetOrAddNode(function.Levels[node], high, low));
+            if (solutions[node] == DiagramNodeStore.NodeLimitReached)
+            {
+                return DiagramNodeStore.NodeLimitReached;
+            }
+        }
+
+        return solutions[function.Root];
+    }
+
+    /// <summary>Returns the sets of a family that do not satisfy the function at a BDD node.</summary>
+    private int RemoveSatisfyingSets(int family, int node)
+    {
+        if (family == 0 || node == 1)
+        {
+            return 0;
+        }
+
+        if (node == 0 || family == 1)
+        {
+            // The empty set satisfies a coherent function only if the function is constant.
+            return family;
+        }
+
+        if (_operationCache.TryFind(RemoveSatisfyingOperation, family, node, out var known))
+        {
+            return known;
+        }
+
+        System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
+        int result;
+        var level = sets.Nodes.GetLevel(family);
+        if (function.Levels[node] < level)
+        {
+            result = RemoveSatisfyingSets(family, function.LowChildren[node]);
+        }
+        else
+        {
+            var (high, low) =
+                function.Levels[node] == level ? (function.HighChildren[node], function.LowChildren[node]) : (node, node);
+            var without = RemoveSatisfyingSets(sets.Nodes.GetLowChild(family), low);
+            var with =
+                without == DiagramNodeStore.NodeLimitReached
+                    ? without
+                    : RemoveSatisfyingSets(sets.Nodes.GetHighChild(family), high);
+            result = with == DiagramNodeStore.NodeLimitReached ? with : sets.GetOrAddNode(level, with, without);
+        }
+
+        if (result != DiagramNodeStore.NodeLimitReached)
+        {
+            _operationCache.EnsureCapacity(sets.Nodes.Count);
+            _operationCache.Store(RemoveSatisfyingOperation, family, node, result);
+        }
+
+        return result;
+    }
+}

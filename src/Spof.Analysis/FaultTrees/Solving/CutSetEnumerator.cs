@@ -1,0 +1,118 @@
+namespace Spof.Analysis.FaultTrees.Solving;
+
+/// <summary>Enumerates the cut sets of solved modules, expanding each module into its basic events.</summary>
+internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModule> modules)
+{
+    // Bit i of a mask is set when there is a cut set of order i. The last bit covers all higher orders.
+    private const int LastBit = 63;
+
+    /// <summary>
+    /// The largest order that is enumerated. Larger sets are unreadable, and each event adds a level of recursion.
+    /// </summary>
+    private const int MaxEnumeratedOrder = 500;
+
+    private readonly Lazy<Dictionary<int, CutSetVariable>> _variablesByNode = new(() => CreateVariables(tree, modules));
+
+    public IEnumerable<ImmutableArray<int>> EnumerateByOrder(int order)
+    {
+        if (order > MaxEnumeratedOrder)
+        {
+            return [];
+        }
+
+        var top = _variablesByNode.Value[modules[^1].Root];
+        return EnumerateSets(top, top.Diagram!.Diagram.Root, order).Select(set => set.Order().ToImmutableArray());
+    }
+
+    private static Dictionary<int, CutSetVariable> CreateVariables(FaultTree tree, IReadOnlyList<SolvedModule> modules)
+    {
+        var parts = new Dictionary<int, CutSetVariable>();
+        for (var e = 0; e < tree.Events.Length; e++)
+        {
+            parts[e] = new CutSetVariable(e, null, [], 1UL << 1);
+        }
+
+        foreach (var module in modules)
+        {
+            var (order, diagram) = module.CutSets!;
+            var masks = new ulong[diagram.NodeCount];
+            masks[1] = 1;
+            for (var node = 2; node < masks.Length; node++)
+            {
+                masks[node] =
+                    masks[diagram.LowChildren[node]]
+                    | ConvolveOrderMasks(masks[diagram.HighChildren[node]], parts[order[diagram.Levels[node]]].OrderMask);
+            }
+
+            parts[module.Root] = new CutSetVariable(module.Root, module.CutSets, masks, masks[diagram.Root]);
+        }
+
+        return parts;
+    }
+
+    private static ulong ConvolveOrderMasks(ulong left, ulong right)
+    {
+        var joined = 0UL;
+        for (var i = 0; i <= LastBit; i++)
+        {
+            if ((left >> i & 1) != 0)
+            {
+                joined |= right << i;
+                joined |= i > 0 && right >> (LastBit + 1 - i) != 0 ? 1UL << LastBit : 0;
+            }
+        }
+
+        return joined;
+    }
+
+    private static bool HasOrder(ulong mask, int order) => (mask >> Math.Min(order, LastBit) & 1) != 0;
+
+    private IEnumerable<ImmutableList<int>> EnumerateSets(CutSetVariable part, int node, int order)
+    {
+        var diagram = part.Diagram!.Diagram;
+        for (; node > 1; node = diagram.LowChildren[node])
+        {
+            if (!HasOrder(part.OrderMasksByNode[node], order))
+            {
+                yield break;
+            }
+
+            var variable = _variablesByNode.Value[part.Diagram.Order[diagram.Levels[node]]];
+            for (var variableOrder = 1; variableOrder <= order; variableOrder++)
+            {
+                if (
+                    !HasOrder(variable.OrderMask, variableOrder)
+                    || !HasOrder(part.OrderMasksByNode[diagram.HighChildren[node]], order - variableOrder)
+                )
+                {
+                    continue;
+                }
+
+                foreach (var rest in EnumerateSets(part, diagram.HighChildren[node], order - variableOrder))
+                {
+                    var variableSets = variable.Diagram is { } inner
+                        ? EnumerateSets(variable, inner.Diagram.Root, variableOrder)
+                        :
+                        [
+                            [variable.Node],
+                        ];
+                    foreach (var set in variableSets)
+                    {
+                        yield return rest.AddRange(set);
+                    }
+                }
+            }
+        }
+
+        if (node == 1 && order == 0)
+        {
+            yield return [];
+        }
+    }
+
+    /// <param name="Node">The tree node of a basic event or a module.</param>
+    /// <param name="Diagram">The cut sets of a module, or null for a basic event.</param>
+    /// <param name="OrderMasksByNode">For each diagram node, the mask of the orders of its sets.</param>
+    /// <param name="OrderMask">The mask of the orders of all sets of this variable.</param>
+    private sealed record CutSetVariable(int Node, OrderedDiagram? Diagram, ulong[] OrderMasksByNode, ulong OrderMask);
+}

@@ -1,0 +1,110 @@
+using Spof.Analysis.CutSets;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>Represents an entry point that a failure takes down in one mode.</summary>
+/// <param name="EntryPoint">The index of the entry point in the target.</param>
+/// <param name="Mode">The mode in which the entry point is down.</param>
+/// <param name="Cut">The minimal cut set that takes it down.</param>
+internal sealed record EntryPointImpact(int EntryPoint, OperationMode Mode, CutSet Cut)
+{
+    /// <summary>Returns an impact for every listed cut set of the specified order.</summary>
+    public static IEnumerable<EntryPointImpact> FindAll(TargetAnalysis analysis, int order) =>
+        from a in Enumerable.Range(0, analysis.Assessment.EntryPoints.Length)
+        let answer = analysis.Assessment.EntryPoints[a]
+        from cut in answer.CutSets
+        where cut.Order == order
+        select new EntryPointImpact(a / Graphs.Modes.All.Length, answer.Mode, cut);
+}
+
+/// <summary>Summarizes all impacts of one failure for a finding.</summary>
+internal sealed class FailureImpacts
+{
+    private readonly ImmutableArray<EntryPoint> _entryPoints;
+
+    private FailureImpacts(
+        ImmutableArray<EntryPoint> entryPoints,
+        ImmutableArray<EntryPointImpact> own,
+        IReadOnlyCollection<EntryPointImpact> all
+    )
+    {
+        _entryPoints = entryPoints;
+        Verdict = own[0].Cut.Verdict;
+        All = all;
+        MainImpacts = own;
+        var primaryEntryPoints = own.Select(i => i.EntryPoint).ToHashSet();
+        ReportedImpacts = [.. own, .. all.Where(i => i.Cut.Verdict <= Verdict && !primaryEntryPoints.Contains(i.EntryPoint))];
+        Modes = [.. ReportedImpacts.Select(i => i.Mode).Distinct().Order()];
+        var startOnly = ReportedImpacts.All(i => i.Mode == OperationMode.Start);
+        DownEntryPointIndexes = GetEntryPointIndexes(ReportedImpacts);
+        PossiblyDownEntryPointIndexes = GetEntryPointIndexes(all);
+
+        ImmutableArray<int> GetEntryPointIndexes(IEnumerable<EntryPointImpact> impacts) =>
+            [.. impacts.Where(i => startOnly || i.Mode != OperationMode.Start).Select(i => i.EntryPoint).Distinct().Order()];
+    }
+
+    /// <summary>All certain and possible impacts of the failure.</summary>
+    public IReadOnlyCollection<EntryPointImpact> All { get; }
+
+    /// <summary>The impacts that the finding is created for. If any of them is certain, only the certain ones are kept.</summary>
+    public ImmutableArray<EntryPointImpact> MainImpacts { get; }
+
+    /// <summary>
+    /// <see cref="MainImpacts"/>, followed by impacts on other entry points that are at least as certain. Other findings report those
+    /// too, but they are included so that the list of entry points matches a simulation of the failure.
+    /// </summary>
+    public ImmutableArray<EntryPointImpact> ReportedImpacts { get; }
+
+    public OutageCertainty Verdict { get; }
+
+    public ImmutableArray<OperationMode> Modes { get; }
+
+    /// <summary>The ascending indexes of the entry points that are down or, if none is down, that cannot start.</summary>
+    public ImmutableArray<int> DownEntryPointIndexes { get; }
+
+    /// <summary>The ascending indexes of the entry points that are or may be down. All others stay up.</summary>
+    public ImmutableArray<int> PossiblyDownEntryPointIndexes { get; }
+
+    public ImmutableArray<EntryPoint> DownEntryPoints => ImmutableArray.CreateRange(DownEntryPointIndexes, e => _entryPoints[e]);
+
+    /// <summary>The most critical tier among the entry points that are down.</summary>
+    public int MostCriticalTier => DownEntryPointIndexes.Min(e => _entryPoints[e].Tier);
+
+    /// <param name="entryPoints">The entry points of the target.</param>
+    /// <param name="main">The impacts that the finding is created for. Must not be empty.</param>
+    /// <param name="all">All impacts of the failure, including <paramref name="main"/>.</param>
+    public static FailureImpacts Create(
+        ImmutableArray<EntryPoint> entryPoints,
+        IReadOnlyCollection<EntryPointImpact> main,
+        IReadOnlyCollection<EntryPointImpact> all
+    )
+    {
+        var verdict = main.Min(i => i.Cut.Verdict);
+        return new FailureImpacts(entryPoints, [.. main.Where(i => i.Cut.Verdict == verdict)], all);
+    }
+
+    /// <summary>Returns the impact with the highest severity, then the highest confidence, then the shortest witness.</summary>
+    public (EntryPointImpact Impact, SeverityDecision Level, Confidence Confidence) FindMostSevere(
+        Func<EntryPointImpact, Confidence> getConfidence,
+        Func<EntryPointImpact, int, Confidence, SeverityDecision> getSeverity
+    )
+    {
+        var rated = MainImpacts.Select(i =>
+        {
+            var confidence = getConfidence(i);
+            return (Impact: i, Level: getSeverity(i, _entryPoints[i.EntryPoint].Tier, confidence), Confidence: confidence);
+        });
+        var mostSevere = rated.MinBy(j =>
+            (-(int)j.Level.Level, -(int)j.Confidence, j.Impact.Cut.Witness.Length, j.Impact.EntryPoint, (int)j.Impact.Mode)
+        );
+        return MainImpacts.All(i => i.EntryPoint == MainImpacts[0].EntryPoint)
+            ? mostSevere
+            : mostSevere with
+            {
+                Level = mostSevere.Level with
+                {
+                    Reason = $"{mostSevere.Level.Reason} (entry point '{_entryPoints[mostSevere.Impact.EntryPoint].Name}')",
+                },
+            };
+    }
+}

@@ -1,0 +1,138 @@
+using Spof.Analysis.Graphs;
+using Spof.Text;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Collects the evidence and the confidence for a witness, which is the path of components from a failure to an entry point.
+/// </summary>
+internal sealed class EvidenceChainBuilder
+{
+    private readonly TargetIndex _index;
+    private readonly Dictionary<(int From, int To), List<Dependency>> _dependenciesByEdge = [];
+
+    /// <summary>Caches the confidence of each hop, because many paths share the same hops.</summary>
+    private readonly Dictionary<(int From, int To, OperationMode Mode), Confidence> _confidenceByHop = [];
+
+    public EvidenceChainBuilder(TargetIndex index)
+    {
+        _index = index;
+        foreach (var dependency in index.Target.Dependencies.Where(d => d.Strength != DependencyStrength.Soft))
+        {
+            foreach (var target in dependency.Targets)
+            {
+                _dependenciesByEdge.GetOrAddNew((index.IndexOf(dependency.From), index.IndexOf(target))).Add(dependency);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Returns the evidence for the dependency on the failed component and for its declaration, ordered by layer (code,
+    /// configuration, manifest). Calls between repositories come first.
+    /// </summary>
+    /// <param name="witness">The component ids, from the failed component to the entry point.</param>
+    /// <param name="mode">The mode in which the entry point is down.</param>
+    /// <param name="entryPoint">The entry point at the end of the witness.</param>
+    /// <param name="placementEvidence">The evidence for the domain and the placement, if a domain fails.</param>
+    public ImmutableArray<Evidence> BuildChain(
+        ImmutableArray<string> witness,
+        OperationMode mode,
+        EntryPoint entryPoint,
+        IEnumerable<Evidence> placementEvidence
+    )
+    {
+        var first =
+            witness.Length > 1
+                ? FindStrongestDependency(witness[1], witness[0], mode)?.Evidence.AsEnumerable() ?? []
+                : entryPoint.Evidence.DistinctBy(e => e.Layer); // One port of several is enough to show it.
+        var own = FindComponent(witness[0])?.Evidence ?? [];
+        return
+        [
+            .. GetCrossRepositoryCalls(witness, mode)
+                .Concat(first.Concat(placementEvidence).Concat(own.Take(1)).OrderBy(e => e.Layer))
+                .Distinct(),
+        ];
+    }
+
+    /// <summary>Returns the cross-repository calls of a merged system, from the entry point toward the failure.</summary>
+    private IEnumerable<Evidence> GetCrossRepositoryCalls(ImmutableArray<string> witness, OperationMode mode)
+    {
+        for (var i = witness.Length - 1; i > 1 && FindComponent(witness[i]) is { Repository: { } caller }; i--)
+        {
+            if (
+                caller != FindComponent(witness[i - 1])?.Repository
+                && FindStrongestDependency(witness[i], witness[i - 1], mode)?.Evidence is [var call, ..]
+            )
+            {
+                yield return call;
+            }
+        }
+    }
+
+    /// <summary>Returns the lowest confidence of any evidence along the witness.</summary>
+    public Confidence GetConfidence(
+        ImmutableArray<string> witness,
+        OperationMode mode,
+        EntryPoint entryPoint,
+        IEnumerable<Evidence> placementEvidence
+    )
+    {
+        var weakest = ConfidenceCalculator.GetLower(
+            ConfidenceCalculator.GetChainConfidence(entryPoint.Evidence),
+            ConfidenceCalculator.GetChainConfidence(placementEvidence)
+        );
+        if (FindComponent(witness[0]) is { } lost)
+        {
+            weakest = ConfidenceCalculator.GetLower(weakest, ConfidenceCalculator.GetChainConfidence(lost.Evidence.Take(1)));
+        }
+
+        for (var (i, to) = (1, _index.IndexOf(witness[0])); i < witness.Length; i++)
+        {
+            var from = _index.IndexOf(witness[i]);
+            if (!_confidenceByHop.TryGetValue((from, to, mode), out var hopConfidence))
+            {
+                _confidenceByHop[(from, to, mode)] = hopConfidence = ConfidenceCalculator.GetChainConfidence(
+                    FindStrongestDependency(witness[i], witness[i - 1], mode)?.Evidence ?? []
+                );
+            }
+
+            (weakest, to) = (ConfidenceCalculator.GetLower(weakest, hopConfidence), from);
+        }
+
+        return weakest;
+    }
+
+    /// <summary>Returns the setting that alone lets the failure spread to the first dependent; null if there is none.</summary>
+    public Weakness? FindCausingWeakness(ImmutableArray<string> witness, OperationMode mode) =>
+        witness is [var lost, var first, ..] && FindStrongestDependency(first, lost, mode)?.Weakness is { IsCause: true } weakness
+            ? weakness
+            : null;
+
+    public Component? FindComponent(string id) => _index.IndexOf(id) is >= 0 and var c ? _index.Components[c] : null;
+
+    private Dependency? FindStrongestDependency(string from, string to, OperationMode mode)
+    {
+        var target = _index.IndexOf(to);
+        Dependency? best = null;
+        foreach (var dependency in _dependenciesByEdge.GetValueOrDefault((_index.IndexOf(from), target)) ?? [])
+        {
+            if (AppliesToMode(dependency, mode) && (best is null || GetRank(dependency).CompareTo(GetRank(best)) > 0))
+            {
+                best = dependency;
+            }
+        }
+
+        return best;
+
+        static (bool, Confidence) GetRank(Dependency d) =>
+            (d.Strength == DependencyStrength.Hard, ConfidenceCalculator.GetChainConfidence(d.Evidence));
+    }
+
+    private static bool AppliesToMode(Dependency dependency, OperationMode mode) =>
+        mode switch
+        {
+            OperationMode.Read => (dependency.Access & AccessModes.Read) != 0 && dependency.Phase != UsagePhases.Startup,
+            OperationMode.Write => (dependency.Access & AccessModes.Write) != 0 && dependency.Phase != UsagePhases.Startup,
+            _ => true,
+        };
+}

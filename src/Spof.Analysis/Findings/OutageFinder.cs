@@ -1,0 +1,68 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Graphs;
+using Spof.Text;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>Finds the entry points and components that are down, or may be down, after a failure.</summary>
+internal sealed class OutageFinder(TargetAnalysis analysis)
+{
+    private readonly Dictionary<ModeSolution, FailurePropagation> _propagations = [];
+
+    /// <summary>Finds the entry points that are down when all instances of the specified components fail.</summary>
+    /// <param name="components">The indexes of the failed components.</param>
+    /// <param name="verdict">Certain for the entry points that are down, possible for those that may be down.</param>
+    /// <param name="modes">The modes to analyze.</param>
+    /// <returns>The modes in which any entry point is down, and the indexes of those entry points in ascending order.</returns>
+    public (ImmutableArray<OperationMode> Modes, ImmutableArray<int> EntryPoints) FindDownEntryPoints(
+        IReadOnlyCollection<int> components,
+        OutageCertainty verdict,
+        params IEnumerable<OperationMode> modes
+    )
+    {
+        var affected = ImmutableArray.CreateBuilder<OperationMode>();
+        var stopped = new SortedSet<int>();
+        foreach (var mode in modes)
+        {
+            var solution = analysis.Solutions[mode].GetSolution(verdict);
+            var propagation = _propagations.GetOrAdd(solution, _ => new FailurePropagation(solution.Graph));
+            propagation.Run(components.Concat(components.Select(c => solution.Graph.PrimaryFunctionByComponent[c])));
+            var hit = Enumerable
+                .Range(0, solution.EntryFunctions.Length)
+                .Where(e => solution.EntryFunctions[e] >= 0 && propagation.IsDown(solution.EntryFunctions[e]))
+                .ToArray();
+            if (hit.Length > 0)
+            {
+                affected.Add(mode);
+            }
+
+            stopped.UnionWith(hit);
+        }
+
+        return (affected.ToImmutable(), [.. stopped]);
+    }
+
+    /// <summary>Returns the ids of all components that are down after a failure, whether or not they are entry points.</summary>
+    /// <param name="getFailedFunctions">Returns the functions of a graph that fail by themselves.</param>
+    /// <param name="verdict">Certain for the components that are down, possible for those that may be down.</param>
+    /// <param name="modes">The modes of the finding. Startup counts only when it is the only mode.</param>
+    public HashSet<string> FindDownComponents(
+        Func<FunctionGraph, IEnumerable<int>> getFailedFunctions,
+        OutageCertainty verdict,
+        ImmutableArray<OperationMode> modes
+    )
+    {
+        var down = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var mode in modes is [OperationMode.Start] ? modes : Modes.Serving.AsEnumerable())
+        {
+            var solution = analysis.Solutions[mode].GetSolution(verdict);
+            var graph = solution.Graph;
+            var propagation = _propagations.GetOrAdd(solution, _ => new FailurePropagation(graph));
+            propagation.Run(getFailedFunctions(graph));
+            var functions = propagation.DownFunctions.Where(f => mode != OperationMode.Read || !graph.IsPrimary(f));
+            down.UnionWith(functions.Select(f => analysis.Index.Components[graph.ComponentByFunction[f]].Id));
+        }
+
+        return down;
+    }
+}

@@ -1,0 +1,117 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Creates fixes that add instances to a component, including all prerequisite and follow-up steps. Without those steps, a second
+/// instance would cause new findings, such as unshared state, a shared zone, or an update that stops both instances.
+/// </summary>
+internal sealed class RedundancyFixBuilder(TargetIndex index, InProcessStateFinder state)
+{
+    private readonly Lazy<HardDependencyAnalysis> _hardDependencies = new(() => new HardDependencyAnalysis(index));
+
+    /// <summary>Returns true for a cache that holds the only copy of its data.</summary>
+    public bool HoldsOnlyCopy(Component component) => _hardDependencies.Value.IsCacheWithOnlyCopy(index.IndexOf(component.Id));
+
+    /// <summary>
+    /// Returns the kind of the smallest domain that would also hold a second instance; null when there is none.
+    /// </summary>
+    public FailureDomainKind? FindSharedDomain(Component component)
+    {
+        if (index.Target.EffectivePlatform == TargetKind.Compose && IsPinnedToOneDomain(component, FailureDomainKind.Host))
+        {
+            return FailureDomainKind.Host;
+        }
+
+        return IsPinnedToOneDomain(component, FailureDomainKind.Zone) ? FailureDomainKind.Zone : null;
+    }
+
+    /// <summary>Returns the kind of the smallest domain that holds all backends of a proxy; null when there is none.</summary>
+    public FailureDomainKind? FindSharedDomain(IReadOnlyList<Component> backends)
+    {
+        var kind = FindSharedDomain(backends[0]);
+        var domains = backends.Select(c =>
+            c.Placements.FirstOrDefault(p => p.Kind == kind) is { Shares: [var only] } ? only.DomainId : null
+        );
+        return domains.Distinct().Count() == 1 ? kind : null;
+    }
+
+    /// <summary>Returns the step that takes the backends of a proxy out of the host or zone that they share.</summary>
+    public static string DescribeSeparation(FailureDomainKind kind) =>
+        kind == FailureDomainKind.Host
+            ? "Then move the backends to separate hosts with Kubernetes or Docker Swarm, because Compose uses one host."
+            : "Then spread the backends over zones.";
+
+    /// <summary>Returns the fix for a component that runs one instance.</summary>
+    public Remedy CreateFix(Component component) => AddSteps(component, component.InstanceFix ?? GetDefaultFix(component));
+
+    /// <summary>Adds the steps that must precede and follow a fix that adds instances.</summary>
+    public Remedy AddSteps(Component component, Remedy fix)
+    {
+        var change = fix.Change;
+        if (GetFirstStep(component) is { } first)
+        {
+            change = $"{first}, then {Phrases.Uncapitalize(change)}";
+        }
+
+        if (FindSharedDomain(component) == FailureDomainKind.Host)
+        {
+            change = $"{change.TrimEnd('.')}, and use separate hosts.";
+        }
+
+        var blockers = state.GetScaleOutBlockers(component);
+        var list = blockers.Length > 1 ? $"The first step applies to {Phrases.FormatList(blockers.Select(b => b.Name))}." : null;
+        string?[] cautions = [list, blockers.Any(b => !b.IsTimer) ? InProcessStateFinder.SharedStateCaution : null, fix.Caution];
+        var caution = string.Join(' ', cautions.OfType<string>());
+        return new(string.Join(' ', GetLaterSteps(component, fix).Prepend(change)), caution.Length > 0 ? caution : null);
+    }
+
+    private static bool IsPinnedToOneDomain(Component component, FailureDomainKind kind) =>
+        component.Placements.Any(p => p.Kind == kind && p.Shares.Length == 1);
+
+    private Remedy GetDefaultFix(Component component) =>
+        component switch
+        {
+            { Kind: ComponentKind.ThirdParty, StoreBehind: not null } => Fixes.EnableManagedStandby,
+            { Kind: ComponentKind.Cache } => HoldsOnlyCopy(component) ? Fixes.AddPersistentReplica : Fixes.AddStandby,
+            { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } => Fixes.RaiseMinimumInstances,
+            { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
+                when FindSharedDomain(component) == FailureDomainKind.Zone => Fixes.RunTwoInstancesAcrossZones,
+            { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
+                when index.Target.EffectivePlatform == TargetKind.Compose => Fixes.GetSingleInstanceFix(component.Kind) with
+            {
+                Change = "Run two instances.",
+            },
+            _ => Fixes.GetSingleInstanceFix(component.Kind),
+        };
+
+    private string? GetFirstStep(Component component) =>
+        component.IsEphemeralStore() && component.InstanceFix is null
+            ? "Add a persistent volume"
+            : state.DescribeFirstStep(component);
+
+    private IEnumerable<string> GetLaterSteps(Component component, Remedy fix)
+    {
+        var domain = FindSharedDomain(component);
+        if (domain == FailureDomainKind.Host)
+        {
+            yield return "Compose uses one host, so this needs Kubernetes or Docker Swarm.";
+        }
+        else if (component.Cloud?.ZoneFix is { } zones && (domain is not null || HasZoneCheck(component)))
+        {
+            yield return $"Then {Phrases.Uncapitalize(zones.Change)}";
+        }
+        else if (domain == FailureDomainKind.Zone && fix != Fixes.RunTwoInstancesAcrossZones)
+        {
+            yield return "Then spread the instances over zones.";
+        }
+
+        if (component is { Update: UpdateStyle.AllAtOnce, UpdateAt: not null })
+        {
+            yield return "Then switch to a rolling update.";
+        }
+    }
+
+    private static bool HasZoneCheck(Component component) =>
+        component.Checks.Any(check => ResourceFindings.RedundancyRuleIds.AsSpan(1).Contains(check.RuleId));
+}

@@ -1,0 +1,67 @@
+using Spof.Analysis.Calls;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>Reports components that can keep waiting or retrying after their caller has timed out (SPOF7021).</summary>
+internal sealed class TimeoutConflictFindings(CallFindings findings)
+{
+    private const string Fix =
+        "Shorten the inner timeout. Use fewer or shorter attempts, or give the outer call more time. Pass the request's "
+        + "CancellationToken on, so that abandoned work stops. An inner timeout that is too short turns slow responses into errors.";
+
+    /// <summary>
+    /// Returns one finding for each intermediate component, about the caller that times out first. A conflict between two default
+    /// timeouts appears only in the assessment, because the user chose neither value.
+    /// </summary>
+    public IEnumerable<Finding> FindAll(IReadOnlyList<EntryPointCallAnalysis> entryPoints) =>
+        entryPoints
+            .SelectMany(e => e.TimeoutConflicts.Select(c => (e.EntryPoint, Conflict: c)))
+            .Where(c =>
+                c.Conflict.OuterCall.ClientResilience!.DefaultLimit is null
+                || c.Conflict.InnerCalls[0].ClientResilience!.DefaultLimit is null
+            )
+            .GroupBy(c => c.Conflict.OuterCall.To)
+            .Select(g =>
+                CreateFinding(
+                    [.. g.Select(c => c.EntryPoint)],
+                    g.Select(c => c.Conflict)
+                        .OrderByDescending(c => c.HasExplicitTimeouts)
+                        .ThenBy(c => c.OuterTimeoutSeconds)
+                        .ThenBy(c => c.OuterCall.From)
+                        .First()
+                )
+            );
+
+    private Finding CreateFinding(IReadOnlyList<EntryPoint> entryPoints, TimeoutConflictFinder.TimeoutConflict conflict)
+    {
+        var (outer, inner) = (conflict.OuterCall, conflict.InnerCalls[0]);
+        var name = findings.GetServiceName(outer.To);
+        var seconds = CallFindings.FormatNumber(conflict.OuterTimeoutSeconds);
+        var longest = inner.ClientResilience!.TotalSeconds is { } total
+            ? $"{CallFindings.FormatNumber(total)} s{DescribeAttempts(inner)}"
+            : "indefinitely";
+        var others = conflict.InnerCalls.Select(h => h.To).Distinct().Count() - 1;
+        var defaults = new[] { outer.ClientResilience!.DefaultLimit, inner.ClientResilience.DefaultLimit }
+            .OfType<string>()
+            .Select(d => $" {d} has its default value.");
+        var alsoLate =
+            others == 0
+                ? ""
+                : $" The same applies to {Phrases.FormatCount(others, "more dependency", "more dependencies")} of '{name}'.";
+        return findings.CreateFinding(
+            "SPOF7021",
+            conflict.HasExplicitTimeouts ? FindingLevel.Warning : FindingLevel.Note,
+            outer.To,
+            "timeouts",
+            entryPoints,
+            $"'{findings.GetServiceName(outer.From)}' times out on '{name}' after {seconds} s, but '{name}' can wait {longest} for '{findings.GetServiceName(inner.To)}'. That work is wasted.",
+            Fix + alsoLate + string.Concat(defaults),
+            [outer, inner]
+        );
+    }
+
+    private static string DescribeAttempts(ComponentCall hop) =>
+        hop.HasRetries && hop.ClientResilience!.TimeoutSeconds is { } each && each < hop.ClientResilience.TotalSeconds
+            ? $" ({hop.Attempts} attempts of {CallFindings.FormatNumber(each)} s)"
+            : "";
+}

@@ -1,0 +1,63 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Reports components whose instances are all replaced at once during a deployment (SPOF7007). A default strategy is not
+/// reported; the manifest must specify it.
+/// </summary>
+internal sealed class UpdateStrategyFindings(TargetAnalysis analysis)
+{
+    private readonly DeploymentTarget _target = analysis.Index.Target;
+    private readonly OutageFinder _outages = new(analysis);
+
+    public IEnumerable<Finding> FindAll()
+    {
+        for (var c = 0; c < analysis.Index.Components.Length; c++)
+        {
+            var component = analysis.Index.Components[c];
+            if (
+                component is { Update: UpdateStyle.AllAtOnce, UpdateAt: { } at, Instances.Min: > 1, CanFail: true }
+                && _outages.FindDownEntryPoints([c], OutageCertainty.Certain, Modes.Serving)
+                    is { EntryPoints.IsEmpty: false } stopped
+            )
+            {
+                yield return CreateFinding(
+                    component,
+                    at,
+                    stopped.Modes,
+                    [.. stopped.EntryPoints.Select(e => _target.EntryPoints[e])],
+                    _outages.FindDownEntryPoints([c], OutageCertainty.Possible, Modes.Serving).EntryPoints
+                );
+            }
+        }
+    }
+
+    private Finding CreateFinding(
+        Component component,
+        Evidence strategyEvidence,
+        ImmutableArray<OperationMode> modes,
+        EntryPoint[] down,
+        ImmutableArray<int> possiblyDown
+    ) =>
+        new FindingDraft
+        {
+            RuleId = "SPOF7007",
+            Level = down.Any(e => e.Tier <= FailureSeverities.MaxCriticalTier)
+                ? SeverityDecision.CreateWarning("each deployment takes down an entry point of tier 0 or 1")
+                : SeverityDecision.CreateNote("it takes down no entry point of tier 0 or 1"),
+            Message =
+                $"All {component.Instances} instances of '{component.Name}' are updated at once. Each deployment takes down {analysis.Index.Services.Describe(down.Select(e => e.Id), maxNames: 2)}.",
+            NodeId = component.Id,
+            NodeName = component.Name,
+            Modes = modes,
+            EntryPoints = down,
+            PossiblyDownEntryPoints = possiblyDown,
+            Chain = [.. component.Evidence.Take(1).Append(strategyEvidence).Distinct()],
+            Witness = [component.Id],
+            Confidence = Confidence.VeryHigh,
+            Fix = Fixes.UseRollingUpdate.ToString(),
+            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "badDeployment"),
+        }.ToFinding(analysis);
+}

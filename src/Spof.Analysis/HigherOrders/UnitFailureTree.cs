@@ -1,0 +1,71 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.FaultTrees;
+using Spof.Analysis.SystemTrees;
+using Spof.Text;
+
+namespace Spof.Analysis.HigherOrders;
+
+/// <summary>
+/// Represents the fault tree of an entry point in which each basic event is exactly one failure. "Three instances fail" becomes
+/// an AND gate over three events. The order of a cut set is then its size, and failing more of the same instances is not minimal.
+/// </summary>
+internal sealed record UnitFailureTree(FaultTree Tree, ImmutableArray<FailureEvent> UnitFailures)
+{
+    public static UnitFailureTree FromEntryPoint(EntryPointTree entryPoint)
+    {
+        var units = new List<FailureEvent>();
+        var unitsOf = new Dictionary<FailureEvent, List<int>>();
+        int[][] parts = [.. entryPoint.Events.Select(e => GetOrAddUnitEvents(e.Failure))];
+
+        // An event with several failures becomes an AND gate. These gates precede all others.
+        var (gates, nodeOf) = (new List<FaultTreeGate>(), new int[parts.Length + entryPoint.Tree.Gates.Length]);
+        for (var e = 0; e < parts.Length; e++)
+        {
+            nodeOf[e] = parts[e] is [var only] ? only : units.Count + gates.Count;
+            if (parts[e].Length > 1)
+            {
+                gates.Add(new FaultTreeGate(entryPoint.Events[e].Name, parts[e].Length, [.. parts[e]]));
+            }
+        }
+
+        for (var g = 0; g < entryPoint.Tree.Gates.Length; g++)
+        {
+            nodeOf[parts.Length + g] = units.Count + gates.Count;
+            var gate = entryPoint.Tree.Gates[g];
+            gates.Add(gate with { Children = [.. gate.Children.Select(c => nodeOf[c])] });
+        }
+
+        var (name, top) = (entryPoint.Tree.Name, nodeOf[entryPoint.Tree.TopNode]);
+        return new(
+            new FaultTree(
+                name,
+                name,
+                [.. units.Select((u, i) => new BasicEvent(FormattableString.Invariant($"{u.NodeId} {i}"), null))],
+                [.. gates],
+                top
+            ),
+            [.. units]
+        );
+
+        int[] GetOrAddUnitEvents(FailureEvent failure)
+        {
+            var one = failure with { Count = 1 };
+            var known = unitsOf.GetOrAddNew(one);
+            while (known.Count < failure.Count)
+            {
+                known.Add(units.Count);
+                units.Add(one);
+            }
+
+            return [.. known.Take(failure.Count)];
+        }
+    }
+
+    /// <summary>Converts a cut set of this tree to failure events, sorted by class and node.</summary>
+    public ImmutableArray<FailureEvent> ToFailureEvents(ImmutableArray<int> set) =>
+        [
+            .. set.GroupBy(u => UnitFailures[u])
+                .Select(g => g.Key with { Count = g.Count() })
+                .Order(Comparer<FailureEvent>.Create(CutSetComparer.Compare)),
+        ];
+}

@@ -1,0 +1,113 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Scenarios;
+
+/// <summary>Represents the components and domains that fail in a simulation.</summary>
+/// <param name="Ids">The sorted ids of the components and domains.</param>
+/// <param name="Components">The number of failed instances, by component index.</param>
+/// <param name="Domains">A flag for each domain that is true if the domain fails.</param>
+internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int, int> Components, bool[] Domains)
+{
+    /// <summary>The components that go down because their remaining instances cannot carry the load.</summary>
+    public ResultingOverloads Overloads { get; init; } = ResultingOverloads.None;
+
+    /// <param name="index">The target, with all simulated fixes applied.</param>
+    /// <param name="nodes">The components and domains that fail.</param>
+    /// <param name="original">The target without fixes; null if there are none. Instances that a fix adds do not fail.</param>
+    /// <exception cref="ArgumentException">The target has no such component or domain.</exception>
+    public static FailedNodeSet FromNodes(TargetIndex index, IReadOnlyList<FailedNode> nodes, TargetIndex? original = null)
+    {
+        var components = new Dictionary<int, int>();
+        var domains = new List<int>();
+        foreach (var (id, instances) in nodes)
+        {
+            if (index.IndexOf(id) is >= 0 and var component)
+            {
+                var lost = instances ?? GetFailedInstanceCount(id, index.Components[component], original);
+                components[component] = Math.Max(lost, components.GetValueOrDefault(component));
+            }
+            else if (index.Domains.IndexOf(id) is >= 0 and var domain)
+            {
+                domains.Add(domain);
+            }
+            else
+            {
+                throw new ArgumentException(
+                    $"There is no component or domain '{id}' in target '{index.Target.Id}'.",
+                    nameof(nodes)
+                );
+            }
+        }
+
+        return new(
+            [
+                .. components
+                    .Keys.Select(c => index.Components[c].Id)
+                    .Concat(domains.Select(index.Domains.GetId))
+                    .Distinct()
+                    .Order(StringComparer.Ordinal),
+            ],
+            components,
+            index.Domains.MarkWithDescendants(domains)
+        );
+    }
+
+    public IEnumerable<int> GetFailedFunctions(FunctionGraph graph)
+    {
+        for (var f = 0; f < graph.FunctionCount; f++)
+        {
+            var component = graph.ComponentByFunction[f];
+            var threshold = LeafCutSets.GetDomainThreshold(graph, f);
+            if (
+                Overloads.IsOverloaded(component, graph.Case)
+                || (Components.TryGetValue(component, out var instances) && instances >= threshold)
+                || (
+                    threshold != Redundancy.UnreachableThreshold
+                    && graph.Index.Distributions[component].CountFailedInstances(Domains) >= threshold
+                )
+                || (
+                    graph.Case == AnalysisCase.WorstCase
+                    && CanFailWithHostInstance(graph.Index, graph.Index.Components[component])
+                )
+            )
+            {
+                yield return f;
+            }
+        }
+    }
+
+    /// <summary>Returns the number of instances that fail with a whole component, excluding those that a fix added.</summary>
+    public static int GetFailedInstanceCount(string id, Component changed, TargetIndex? original) =>
+        original?.IndexOf(id) is >= 0 and var c
+        && original.Components[c].Instances.Min is { } before
+        && before < changed.Instances.Min
+            ? before
+            : Redundancy.UnreachableThreshold;
+
+    /// <summary>
+    /// Returns the components of which one instance hosts a pod, queue or topic that a caller requires without an alternative.
+    /// The result is empty for any other component.
+    /// </summary>
+    public static IEnumerable<int> FindHostingComponents(TargetIndex index, Component hosted)
+    {
+        if (
+            hosted.LivesOn is not { } hostId
+            || index.IndexOf(hostId) < 0
+            || !index.Target.Dependencies.Any(d => d.Targets is [var only] && only == hosted.Id)
+        )
+        {
+            return [];
+        }
+
+        var members = index.Components[index.IndexOf(hostId)].CanFail
+            ? [hostId]
+            : index.Target.Dependencies.Where(d => d.From == hostId && d.Targets.Length > 1).SelectMany(d => d.Targets);
+        return members.Select(index.IndexOf).Where(c => c >= 0);
+    }
+
+    /// <summary>Returns true if a hosting component loses any instance, because that one might host the component.</summary>
+    private bool CanFailWithHostInstance(TargetIndex index, Component hosted) =>
+        FindHostingComponents(index, hosted)
+            .Any(c => Components.GetValueOrDefault(c) > 0 || index.Distributions[c].CountFailedInstances(Domains) > 0);
+}

@@ -1,0 +1,59 @@
+using Spof.Analysis.Capacities;
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Scenarios;
+
+/// <summary>Represents the certain and possible overloads that a set of failures causes.</summary>
+internal sealed class ResultingOverloads
+{
+    private readonly HashSet<int> _certain = [];
+    private readonly HashSet<int> _possible = [];
+
+    public static ResultingOverloads None { get; } = new();
+
+    /// <summary>The certain overloads, followed by those that are only possible.</summary>
+    public ImmutableArray<(Overload Overload, OutageCertainty Verdict)> Steps { get; private init; } = [];
+
+    public static ResultingOverloads Compute(TargetIndex index, FailedNodeSet failed)
+    {
+        if (!Array.Exists(index.Components, c => c.Capacity is not null))
+        {
+            return None;
+        }
+
+        var instances = Enumerable
+            .Range(0, index.Components.Length)
+            .Select(c =>
+                (
+                    Component: c,
+                    Lost: Math.Max(
+                        failed.Components.GetValueOrDefault(c),
+                        index.Distributions[c].CountFailedInstances(failed.Domains)
+                    )
+                )
+            )
+            .Where(l => l.Lost > 0)
+            .ToDictionary(l => l.Component, l => l.Lost);
+        var certain = new OverloadCascadeSimulator(index, AnalysisCase.BestCase).Simulate(instances).Steps;
+        var possible = new OverloadCascadeSimulator(index, AnalysisCase.WorstCase)
+            .Simulate(instances)
+            .Steps.Where(p => !certain.Any(c => c.ComponentId == p.ComponentId));
+        var after = new ResultingOverloads
+        {
+            Steps =
+            [
+                .. certain.Select(o => (o, OutageCertainty.Certain)),
+                .. possible.Select(o => (o, OutageCertainty.Possible)),
+            ],
+        };
+        foreach (var (overload, verdict) in after.Steps)
+        {
+            (verdict == OutageCertainty.Certain ? after._certain : after._possible).Add(index.IndexOf(overload.ComponentId));
+        }
+
+        return after;
+    }
+
+    public bool IsOverloaded(int component, AnalysisCase analysisCase) =>
+        _certain.Contains(component) || (analysisCase == AnalysisCase.WorstCase && _possible.Contains(component));
+}

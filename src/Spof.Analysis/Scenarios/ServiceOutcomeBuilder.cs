@@ -1,0 +1,96 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Scenarios;
+
+/// <summary>Translates the result of a simulated failure into the state of each route of each service.</summary>
+/// <param name="index">The target.</param>
+/// <param name="scenarios">One scenario for each mode, after the failure.</param>
+/// <param name="unresolvedCalls">The components with an unresolved call that may lead to something that is down.</param>
+/// <param name="failedWithUnknownCallers">The name of a failed component whose callers are unknown; null when there is none.</param>
+internal sealed class ServiceOutcomeBuilder(
+    TargetIndex index,
+    Dictionary<OperationMode, ModeSimulation> scenarios,
+    Dictionary<int, UnlinkedEndpoint> unresolvedCalls,
+    string? failedWithUnknownCallers
+)
+{
+    public ImmutableArray<ServiceOutcome> Create() =>
+        [
+            .. index.Services.Services.Select(service => new ServiceOutcome(
+                service,
+                [.. service.Routes.Select(route => GetOutcome(service, route))]
+            )),
+        ];
+
+    private RouteOutcome GetOutcome(Service service, ServiceRoute route) =>
+        route.ComponentIds.Select(id => GetOutcome(service, route, index.IndexOf(id))).MaxBy(outcome => outcome.State)!;
+
+    private RouteOutcome GetOutcome(Service service, ServiceRoute route, int component)
+    {
+        var read = scenarios[OperationMode.Read].GetComponentState(component).State;
+        var write = scenarios[OperationMode.Write].GetComponentState(component).State;
+        var start = scenarios[OperationMode.Start].GetComponentState(component).State;
+        var worstMode = write > read ? OperationMode.Write : OperationMode.Read;
+        var now = write > read ? write : read;
+        if (now >= EntryPointState.PossiblyDown)
+        {
+            var state = now == EntryPointState.Down ? RouteState.Down : RouteState.MayBeDown;
+            return Explain(state, worstMode) with { OnlyAffectedMode = read == write ? null : worstMode };
+        }
+
+        if (start == EntryPointState.Down)
+        {
+            return Explain(RouteState.CannotRestart, OperationMode.Start);
+        }
+
+        if (unresolvedCalls.TryGetValue(component, out var endpoint))
+        {
+            return new(route, RouteState.Unknown) { Condition = $"{endpoint.Describe()} is unresolved" };
+        }
+
+        if (failedWithUnknownCallers is not null)
+        {
+            return new(route, RouteState.Unknown) { Condition = $"the callers of {failedWithUnknownCallers} are unknown" };
+        }
+
+        if (start == EntryPointState.PossiblyDown)
+        {
+            return Explain(RouteState.MayNotRestart, OperationMode.Start);
+        }
+
+        return new(route, now == EntryPointState.Degraded ? RouteState.Degraded : RouteState.Up);
+
+        RouteOutcome Explain(RouteState state, OperationMode mode)
+        {
+            var (path, uncertain) = scenarios[mode].Trace(component);
+            var isCertain = state is RouteState.Down or RouteState.CannotRestart;
+            return new(route, state)
+            {
+                ThroughServiceName = FindIntermediateService(service, route, path),
+                Condition = isCertain ? null : DescribeCondition(path, uncertain),
+            };
+        }
+    }
+
+    /// <summary>Returns the service that the route calls on its path to the failed component.</summary>
+    private string? FindIntermediateService(Service service, ServiceRoute route, List<int> path)
+    {
+        var services = index.Services;
+        var failed = services.GetOwnerId(index.Components[path[0]].Id);
+        return path.AsEnumerable()
+            .Reverse()
+            .Select(component => services.Find(index.Components[component].Id))
+            .FirstOrDefault(other =>
+                other is not null && other.Id != service.Id && other.Id != failed && other.Name != route.Backend
+            )
+            ?.Name;
+    }
+
+    private string DescribeCondition(List<int> path, Dependency? uncertain)
+    {
+        var services = index.Services;
+        return uncertain is null
+            ? $"if {services.GetName(index.Components[path[0]].Id)} does not fail over"
+            : $"if {services.GetName(uncertain.From)} requires {services.GetName(uncertain.Targets[0])}";
+    }
+}

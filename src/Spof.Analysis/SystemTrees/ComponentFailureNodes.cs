@@ -1,0 +1,157 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Graphs;
+using Spof.Text;
+
+namespace Spof.Analysis.SystemTrees;
+
+/// <summary>Builds the fault tree nodes for the direct failure of a component, through its instances or their domains.</summary>
+internal sealed class ComponentFailureNodes(FunctionGraph graph, GateTable gates, EventScope scope)
+{
+    private readonly DomainFailureNodes _domains = new(graph.Index, gates, scope);
+    private readonly Dictionary<int, int> _generalFailureNodes = [];
+
+    public int GetFunctionFailureNode(int function)
+    {
+        var component = graph.ComponentByFunction[function];
+        if (graph.IsPrimary(function) && graph.Redundancy[component].IsPrimaryRequired)
+        {
+            return gates.GetOrAddOrGate(CreatePrimaryFailureNode(component), GetWholeComponentEvent(component));
+        }
+
+        return _generalFailureNodes.GetOrAdd(component, _ => CreateGeneralFailureNode(component));
+    }
+
+    private bool IsInScope(EventScope events) => (scope & events) != 0;
+
+    private int CreateGeneralFailureNode(int component)
+    {
+        var redundancy = graph.Redundancy[component];
+        if (redundancy.Threshold == Redundancy.UnreachableThreshold)
+        {
+            return GateTable.NeverFails;
+        }
+
+        var causes = new List<int>
+        {
+            _domains.GetInstancesDownNode(component, redundancy.Threshold),
+            GetWholeComponentEvent(component),
+        };
+        foreach (var kind in new[] { FailureDomainKind.Host, FailureDomainKind.Zone, FailureDomainKind.Region })
+        {
+            if (scope.Includes(kind) && LeafCutSets.CanFailWithUnnamedDomain(graph, kind, component))
+            {
+                causes.Add(
+                    gates.GetOrAddEvent(
+                        new SystemEvent(
+                            SystemEventKind.UnnamedDomain,
+                            new FailureEvent(DomainFailureNodes.ToFailureClass(kind), graph.Index.Components[component].Id),
+                            component
+                        )
+                    )
+                );
+            }
+        }
+
+        // With an unbounded instance count, instance failures matter only if every instance is required.
+        if (
+            IsInScope(EventScope.Instances) && (redundancy.Instances < Redundancy.UnboundedInstances || redundancy.Threshold == 1)
+        )
+        {
+            causes.AddRange(
+                IsInScope(EventScope.AvailabilityOnly) && redundancy.HasAutomaticFailover
+                    ?
+                    [
+                        .. CreateInstanceFailureNodes(component, withPrimary: true),
+                        gates.GetOrAddAndGate(CreatePrimaryFailureNode(component), GetFailedFailoverEvent(component)),
+                    ]
+                    : CreateInstanceFailureNodes(component, redundancy.HasPrimary)
+            );
+        }
+
+        return gates.GetOrAddOrGate(causes);
+    }
+
+    /// <summary>
+    /// Returns one node for each number of instances that can fail with domains, in which the remaining instances fail
+    /// individually. If there is a distinct primary, the standbys are assumed to fail with the domains first.
+    /// </summary>
+    private List<int> CreateInstanceFailureNodes(int component, bool withPrimary)
+    {
+        var (instances, threshold) = (graph.Redundancy[component].Instances, graph.Redundancy[component].Threshold);
+        var pool = withPrimary ? instances - 1 : instances;
+        var causes = new List<int>();
+        var (previous, previousWithPrimary) = (default(InstanceFailureStep), default(InstanceFailureStep));
+        foreach (var failedWithDomains in _domains.GetPossibleFailureCounts(component, threshold))
+        {
+            var domainNode = _domains.GetInstancesDownNode(component, failedWithDomains);
+            if (
+                CreateInstanceEvent(threshold - failedWithDomains, pool - failedWithDomains, false, ref previous) is var one
+                && one != GateTable.NeverFails
+            )
+            {
+                causes.Add(gates.GetOrAddAndGate(domainNode, one));
+            }
+
+            if (withPrimary)
+            {
+                causes.Add(
+                    gates.GetOrAddAndGate(
+                        domainNode,
+                        GetPrimaryEvent(component),
+                        CreateInstanceEvent(
+                            threshold - failedWithDomains - 1,
+                            pool - failedWithDomains,
+                            true,
+                            ref previousWithPrimary
+                        )
+                    )
+                );
+            }
+        }
+
+        return causes;
+
+        int CreateInstanceEvent(int lost, int outOf, bool afterPrimary, ref InstanceFailureStep last)
+        {
+            if (lost <= 0 || lost > outOf)
+            {
+                return lost <= 0 ? GateTable.AlwaysFails : GateTable.NeverFails;
+            }
+
+            last = new InstanceFailureStep(lost, outOf, afterPrimary, last.FailedCount, last.PoolSize);
+            return gates.GetOrAddEvent(
+                new SystemEvent(SystemEventKind.Instances, CreateFailureEvent(component, lost), component, last)
+            );
+        }
+    }
+
+    /// <summary>
+    /// Returns the node for the failure of the primary. Its domain is unknown, so it fails with all instances in the best case
+    /// and with any instance in the worst case.
+    /// </summary>
+    private int CreatePrimaryFailureNode(int component)
+    {
+        var instanceFailure = IsInScope(EventScope.Instances) ? GetPrimaryEvent(component) : GateTable.NeverFails;
+        var domainThreshold = graph.Case == AnalysisCase.BestCase ? graph.Redundancy[component].Instances : 1;
+        return gates.GetOrAddOrGate(instanceFailure, _domains.GetInstancesDownNode(component, domainThreshold));
+    }
+
+    private int GetPrimaryEvent(int component) =>
+        gates.GetOrAddEvent(
+            new SystemEvent(SystemEventKind.Primary, CreateFailureEvent(component, 1) with { Role = "primary" }, component)
+        );
+
+    private int GetFailedFailoverEvent(int component) =>
+        gates.GetOrAddEvent(new SystemEvent(SystemEventKind.FailedFailover, CreateFailureEvent(component, 0), component));
+
+    private int GetWholeComponentEvent(int component) =>
+        IsInScope(EventScope.AvailabilityOnly)
+            ? gates.GetOrAddEvent(new SystemEvent(SystemEventKind.WholeComponent, CreateFailureEvent(component, 0), component))
+            : GateTable.NeverFails;
+
+    private FailureEvent CreateFailureEvent(int component, int count)
+    {
+        var lost = graph.Index.Components[component];
+        return new(Redundancy.IsThirdParty(lost) ? FailureClass.ThirdParty : FailureClass.Instance, lost.Id, count);
+    }
+}

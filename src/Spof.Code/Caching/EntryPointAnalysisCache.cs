@@ -1,0 +1,122 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text.Json;
+using Microsoft.CodeAnalysis.CSharp;
+using Spof.Code.Entries;
+using Spof.Model.Json;
+
+namespace Spof.Code.Caching;
+
+/// <summary>
+/// Caches the latest entry point analysis of each program, so that a change reanalyzes only the programs that include it. Errors
+/// are treated as cache misses.
+/// </summary>
+internal static class EntryPointAnalysisCache
+{
+    /// <summary>The name of the cache subfolder that holds these entries.</summary>
+    public const string SubfolderName = "programs";
+
+    /// <param name="cacheFolder">The cache folder; null to disable caching.</param>
+    /// <param name="project">The full path of the project file.</param>
+    /// <param name="source">The input of the analysis, from which the cache key is computed.</param>
+    /// <param name="analyze">Runs the analysis on a cache miss.</param>
+    public static ProgramAnalysisResult GetOrAnalyze(
+        string? cacheFolder,
+        string project,
+        ProgramSource source,
+        Func<ProgramAnalysisResult> analyze
+    )
+    {
+        if (cacheFolder is null)
+        {
+            return analyze();
+        }
+
+        var path = Path.Join(cacheFolder, SubfolderName, ComputeHash([project], []) + ".json");
+        var key = ComputeHash(GetKeyParts(source), source.Trees);
+        if (Find(path, key) is { } known)
+        {
+            return known;
+        }
+
+        var work = analyze();
+        if (work.Gaps.Any(gap => gap.IsOverLimit))
+        {
+            return work;
+        }
+
+        try
+        {
+            CacheFolder.Create(cacheFolder);
+            CacheFolder.Create(Path.Join(cacheFolder, SubfolderName));
+            CacheEntry.Write(path, key, CodeModelJson.ToBytes(work));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Caching is best effort.
+        }
+
+        return work;
+    }
+
+    private static ProgramAnalysisResult? Find(string path, string key)
+    {
+        try
+        {
+            using var stream = File.Exists(path) ? CacheEntry.Open(path, key) : null;
+            return stream is null ? null : CodeModelJson.Read<ProgramAnalysisResult>(stream);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Returns the strings that form the cache key. A record's ToString omits list items, so they are added.</summary>
+    private static IEnumerable<string> GetKeyParts(ProgramSource source) =>
+        [
+            InputFingerprint.GetToolBuildId(),
+            source.Name,
+            .. source.Compilations.Select(compilation =>
+                $"{compilation.AssemblyName} {compilation.Options.OutputKind} {compilation.SyntaxTrees.Count()}"
+            ),
+            .. source
+                .Compilations.SelectMany(compilation => compilation.References.OfType<PortableExecutableReference>())
+                .Select(reference => reference.FilePath ?? "")
+                .Distinct(),
+            .. source.Models.Custom.Select(library => library.Definition),
+            .. source.Trees.Select(
+                (tree, i) =>
+                    i > 0 && tree.Options == source.Trees[i - 1].Options
+                        ? tree.FilePath
+                        : $"{tree.FilePath}\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}"
+            ),
+            .. source.Dependencies.SelectMany(d =>
+                new[]
+                {
+                    d.ToString(),
+                    string.Join(' ', d.TypeNames),
+                    string.Join(' ', d.Addresses),
+                    string.Join(' ', d.Calls),
+                    string.Join(' ', d.ExceptionTypeNames),
+                }
+            ),
+        ];
+
+    private static string ComputeHash(IEnumerable<string> texts, SyntaxTree[] files)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var text in texts)
+        {
+            hash.AppendData(BitConverter.GetBytes(text.Length));
+            hash.AppendData(MemoryMarshal.AsBytes(text.AsSpan()));
+        }
+
+        foreach (var file in files)
+        {
+            hash.AppendData(file.GetText().GetContentHash().AsSpan());
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+}

@@ -1,0 +1,408 @@
+using System.Collections.Concurrent;
+using Microsoft.CodeAnalysis.CSharp;
+using Spof.Code.Caching;
+using Spof.Code.Discovery;
+using Spof.Code.Entries;
+using Spof.Code.Exact;
+using Spof.Code.Mapping;
+using Spof.Code.Projects;
+using Spof.Code.References;
+using Spof.Code.Sources;
+using Spof.Text;
+using SpofAnalyzers.Code;
+
+namespace Spof.Code;
+
+/// <summary>
+/// Runs one analysis: load, compile, extract and map. Each step completes for all projects before the next starts.
+/// </summary>
+internal sealed class CodeAnalysisRun
+{
+    private readonly ScanRoot _root;
+    private readonly CodeReaderOptions _options;
+    private readonly IProgress<CodeProgress>? _progress;
+    private readonly ParallelOptions _parallelOptions;
+    private readonly Func<string, bool> _isExcluded;
+    private readonly LocalPackageCache _packages;
+    private readonly ScanBudget _budget;
+    private readonly ConcurrentBag<Gap> _gaps = [];
+    private readonly ConcurrentDictionary<string, bool> _projectsOverBudget = new(ScanRoot.PathComparer);
+    private readonly Dictionary<string, ProjectAnalysisState> _projects = new(ScanRoot.PathComparer);
+
+    public CodeAnalysisRun(
+        ScanRoot root,
+        CodeReaderOptions options,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
+    {
+        _root = root;
+        _options = options;
+        _progress = progress;
+        _budget = options.Budget ?? new();
+        _packages = new LocalPackageCache(LocalPackageCache.GetFoldersToSearch(options));
+        _isExcluded = new PathGlobSet(options.Exclude).CreateFullPathPredicate(root);
+        _parallelOptions = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = options.MaxParallelism > 0 ? options.MaxParallelism : Environment.ProcessorCount,
+            CancellationToken = cancellationToken,
+        };
+    }
+
+    /// <summary>The state of each loaded project, by full path.</summary>
+    public IReadOnlyDictionary<string, ProjectAnalysisState> LoadedProjects => _projects;
+
+    /// <param name="discovery">The discovery that found the projects, with its solutions and gaps.</param>
+    /// <param name="discovered">The projects to analyze.</param>
+    public async Task<CodeModel> RunAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)
+    {
+        var order = await LoadAsync(discovery, discovered);
+        MarkServerProjects(order);
+        ExtractFacts(order);
+        LibraryClientFilter.RemoveClientsRegisteredByPrograms(order, _projects);
+        _budget.Run("searching the projects for uses of clients", () =>
+            CrossProjectClientUsage.MarkUsedByOtherProjects(order, _projects, _parallelOptions.CancellationToken)
+        );
+        Parallel.ForEach(_projects.Values, _parallelOptions, reading =>
+            RunProjectPhase(reading.File, "mapping the dependencies of a project", _ => reading.MapDependencies())
+        );
+        var programs = _projects
+            .Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console)
+            .ToList();
+        Parallel.ForEach(programs, _parallelOptions, reading =>
+            RunProjectPhase(reading.File, "following the entry points of a project", token =>
+            {
+                reading.EntryPointAnalysis = AnalyzeEntryPoints(reading, order, programs.Count, token);
+                reading.RemoveUnusedClientFindings();
+            })
+        );
+
+        return new CodeModel
+        {
+            Projects =
+            [
+                .. _projects.Values.Select(r => CreateCodeProject(r, discovery)).OrderBy(p => p.Path, StringComparer.Ordinal),
+            ],
+            Solutions = [.. discovery.Solutions.Select(_root.GetRelativePath)],
+            PackageCatalogues =
+            [
+                .. _projects
+                    .Values.OrderBy(r => r.File.Path, StringComparer.Ordinal)
+                    .SelectMany(r => r.Catalogs.ManifestCatalogs)
+                    .Distinct(),
+            ],
+            InternalDomains = [.. _projects.Values.SelectMany(r => r.InternalDomains).Distinct().Order(StringComparer.Ordinal)],
+            Findings = SharedFileFindingMerger.Merge(_projects.Values.SelectMany(r => r.Findings)),
+            OpenFindings =
+            [
+                .. _projects.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal).SelectMany(r => r.OpenFindings),
+            ],
+            Assumptions =
+            [
+                .. new[]
+                {
+                    CompilerSuppressions.CreateSuppressionAssumption(_projects.Values.SelectMany(r => r.SuppressedRuleIds)),
+                }.OfType<Assumption>(),
+            ],
+            Gaps =
+            [
+                .. _gaps
+                    .Concat(discovery.Gaps)
+                    .Concat(order.Gaps)
+                    .Concat(_projects.Values.SelectMany(r => r.GetGaps(_root)))
+                    .Concat(GetUnresolvedCallGaps())
+                    .Concat(GetVendorSdkGaps())
+                    .Distinct()
+                    .OrderBy(g => g.At)
+                    .ThenBy(g => g.Reason, StringComparer.Ordinal),
+            ],
+        };
+    }
+
+    /// <summary>Finds, evaluates and parses the projects, and creates their compilations without binding them.</summary>
+    public async Task LoadAsync()
+    {
+        var discovery = new ProjectDiscovery(_root, _isExcluded);
+        await LoadAsync(
+            discovery,
+            await discovery.FindAsync(_root.GetTargetPath(_options.TargetPath), _parallelOptions.CancellationToken)
+        );
+    }
+
+    private async Task<ProjectDependencyOrder> LoadAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)
+    {
+        var order = await EvaluateAndSortProjectsAsync(discovery, discovered);
+        foreach (var project in order.SortedProjects)
+        {
+            _projects.Add(project.Path, new ProjectAnalysisState(project));
+        }
+
+        var needed = GetProjectsToCompile(order);
+        LoadProjectInputs(order, needed);
+        CreateCompilations(order, needed);
+        return order;
+    }
+
+    private async Task<ProjectDependencyOrder> EvaluateAndSortProjectsAsync(
+        ProjectDiscovery discovery,
+        IReadOnlyList<DiscoveredProject> discovered
+    )
+    {
+        var files = new ProjectGraphLoader(_root, _isExcluded, _gaps);
+        var projects = _budget.Run("evaluating the project files", () =>
+            files.Read(discovered, _parallelOptions.CancellationToken)
+        );
+        files.ReportUnlisted(_root.GetTargetPath(_options.TargetPath), discovery.UnlistedProjects);
+        if (_options.BinaryLogPath is { } path && new FileInfo(path) is { Exists: true } logFile)
+        {
+            _budget.AddInput(logFile.FullName, logFile.Length);
+        }
+
+        var exact = new BuildBasedProjectLoader(_root, _gaps, projects);
+        if (_options.BinaryLogPath is { } log)
+        {
+            projects = exact.LoadFromBinaryLog(Path.GetFullPath(log), _parallelOptions.CancellationToken);
+        }
+        else if (_options.UseDesignTimeBuild)
+        {
+            projects = await exact.EvaluateAsync(_parallelOptions.CancellationToken);
+        }
+
+        return ProjectDependencyOrder.SortByReferences(
+            _root,
+            TestProjectReclassifier.ReclassifyReferencedTestProjects(
+                PackageToProjectSubstitution.ReplacePackagesWithProjects(projects, _packages, _root)
+            )
+        );
+    }
+
+    /// <summary>Returns the non-test projects and their references. Other test projects are not parsed.</summary>
+    private static ImmutableArray<ProjectFile> GetProjectsToCompile(ProjectDependencyOrder order)
+    {
+        var needed = new HashSet<string>(ScanRoot.PathComparer);
+        foreach (var project in order.SortedProjects.Where(p => p.Kind != ProjectKind.Test))
+        {
+            needed.Add(project.Path);
+            needed.UnionWith(order.GetTransitiveReferences(project).Select(p => p.Path));
+        }
+
+        return [.. order.SortedProjects.Where(p => needed.Contains(p.Path))];
+    }
+
+    private void LoadProjectInputs(ProjectDependencyOrder order, ImmutableArray<ProjectFile> projects)
+    {
+        if (projects.IsEmpty)
+        {
+            return;
+        }
+
+        var resolver = new ReferenceResolver(
+            _root,
+            new FrameworkAssemblyLocator(SdkLocation.GetDotnetFolders(), _packages.Paths),
+            _packages
+        );
+        var sources = new ProjectSourceParser(_root, _budget);
+        var analyzerConfigs = new AnalyzerConfigFiles(_root, _isExcluded);
+        var catalogues = new ProjectCatalogLoader(_root, _isExcluded);
+        Parallel.ForEach(projects, _parallelOptions, project => RunProjectPhase(project, "loading a project", token =>
+            {
+                var reading = _projects[project.Path];
+                reading.References = resolver.Resolve(project, order.GetTransitiveReferences(project));
+                reading.Sources = sources.Parse(project, token);
+                reading.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
+                reading.Catalogs = catalogues.ReadForProject(project, reading.References.Packages);
+                reading.Configuration = AppSettingsFileReader.Read(
+                    _root,
+                    project.Directory,
+                    project.AssemblyName,
+                    _isExcluded,
+                    AddedJsonFilePatterns.FindInSources(reading.Sources.HandwrittenTrees, token)
+                );
+            }));
+    }
+
+    /// <summary>Creates the compilations, referenced projects first. Binding happens later, on demand.</summary>
+    private void CreateCompilations(ProjectDependencyOrder order, ImmutableArray<ProjectFile> projects)
+    {
+        foreach (var project in projects)
+        {
+            RunProjectPhase(project, "compiling a project", _ =>
+                _projects[project.Path]
+                    .CreateCompilation(
+                        order
+                            .GetTransitiveReferences(project)
+                            .Select(p => _projects[p.Path].Compilation)
+                            .OfType<CSharpCompilation>()
+                    )
+            );
+        }
+    }
+
+    private void MarkServerProjects(ProjectDependencyOrder order)
+    {
+        foreach (var server in order.SortedProjects.Where(p => p.Kind is ProjectKind.Web or ProjectKind.Worker))
+        {
+            foreach (var part in order.GetTransitiveReferences(server).Append(server))
+            {
+                _projects[part.Path].IsServerCode = true;
+            }
+        }
+    }
+
+    private void ExtractFacts(ProjectDependencyOrder order)
+    {
+        var users = new LibraryConsumerIndex(order, _projects);
+        var facts = FactOptions.Default with
+        {
+            Hosts = new HostClassifierOptions(_options.InternalDomains, [], []),
+            ResilienceMethods = _options.ResilienceMethods,
+        };
+        var progress = new ProjectProgressTracker(_progress, _projects.Count);
+        Parallel.ForEach(_projects.Values, _parallelOptions, reading =>
+            progress.Run(_root.GetRelativePath(reading.File.Path), () =>
+                RunProjectPhase(reading.File, "analyzing the code of a project", token =>
+                    reading.ExtractFactsAndFindings(facts, _options.Environment, users.GetConsumers(reading), token)
+                )
+            )
+        );
+    }
+
+    private ProgramAnalysisResult AnalyzeEntryPoints(
+        ProjectAnalysisState program,
+        ProjectDependencyOrder order,
+        int programCount,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_options.ShouldSkipEntryPoints)
+        {
+            return new()
+            {
+                Gaps =
+                [
+                    new(
+                        _root.CreatePosition(program.File.Path),
+                        "Its routes, messages and Dapr calls were skipped, as requested."
+                    ),
+                ],
+            };
+        }
+
+        if (program.Compilation is null)
+        {
+            return ProgramAnalysisResult.None;
+        }
+
+        ProjectAnalysisState[] parts = [program, .. order.GetTransitiveReferences(program.File).Select(p => _projects[p.Path])];
+        var source = ProgramSource.FromProjects(parts);
+        var steps = _budget.GetCallGraphSteps(source.Trees.Sum(tree => (long)tree.Length), programCount);
+        return EntryPointAnalysisCache.GetOrAnalyze(_options.CacheFolder, program.File.Path, source, () =>
+            ProgramEntryPointMapper.Analyze(
+                source,
+                parts.SelectMany(part => part.Dependencies),
+                _root.CreatePosition(program.File.Path),
+                steps,
+                cancellationToken
+            )
+        );
+    }
+
+    /// <summary>Returns a gap for each project with calls that the linker counts as unresolved endpoints.</summary>
+    private IEnumerable<Gap> GetUnresolvedCallGaps() =>
+        from reading in _projects.Values
+        where reading.UnresolvedCallCount > 0
+        select new Gap(
+            _root.CreatePosition(reading.File.Path),
+            $"{reading.UnresolvedCallCount} of {reading.Facts.CandidateCallCount} possible remote calls could not be resolved or matched by name. They count as unresolved endpoints.",
+            GapKind.Note
+        );
+
+    /// <summary>Returns a gap for each referenced vendor SDK whose calls are not analyzed.</summary>
+    private IEnumerable<Gap> GetVendorSdkGaps() =>
+        from reading in _projects.Values
+        where reading.IsServerCode
+        from package in reading.File.Packages
+        from library in reading.Models.Libraries
+        where
+            library.Vendor is { ClientTypeSuffixes: [] }
+            && library.Packages.Contains(package.Id, StringComparer.OrdinalIgnoreCase)
+        select new Gap(
+            _root.CreatePosition(reading.File.Path),
+            $"Calls through '{package.Id}' are not analyzed, so the dependencies on {library.Vendor!.Host} are unknown. Declare them under 'links' in spof.yml."
+        );
+
+    /// <summary>Runs one phase for a project and reports any failure as a gap, so that the other projects continue.</summary>
+    private void RunProjectPhase(ProjectFile project, string phase, Action<CancellationToken> action)
+    {
+        try
+        {
+            if (
+                !_projectsOverBudget.ContainsKey(project.Path)
+                && _budget.RunUnit(_root.CreatePosition(project.Path), phase, action, _parallelOptions.CancellationToken)
+                    is { } gap
+            )
+            {
+                _projectsOverBudget[project.Path] = true;
+                _gaps.Add(gap);
+            }
+        }
+        catch (Exception e) when (FileReadErrors.IsCausedByInput(e))
+        {
+            _gaps.Add(
+                new Gap(
+                    _root.CreatePosition(project.Path),
+                    $"Project '{project.AssemblyName}' could not be read completely: {FileReadErrors.Describe(e)}.",
+                    GapKind.Error
+                )
+            );
+        }
+        catch (Exception e) when (!InternalErrors.IsCancellation(e))
+        {
+            _gaps.Add(InternalErrors.ToGap(e, _root.CreatePosition(project.Path), phase));
+        }
+    }
+
+    private CodeProject CreateCodeProject(ProjectAnalysisState reading, ProjectDiscovery discovery) =>
+        new()
+        {
+            Id = "code:" + reading.File.LogicalName,
+            AssemblyName = reading.File.AssemblyName,
+            RootNamespace = reading.File.RootNamespace,
+            Path = _root.GetRelativePath(reading.File.Path),
+            Kind = reading.File.Kind,
+            References = [.. reading.File.ProjectReferences.Select(_root.GetRelativePath).Order(StringComparer.Ordinal)],
+            Packages =
+            [
+                .. reading
+                    .File.Packages.Select(p => p.Id)
+                    .Distinct(StringComparer.OrdinalIgnoreCase)
+                    .Order(StringComparer.Ordinal),
+            ],
+            Solutions = [.. discovery.GetContainingSolutions(reading.File.Path).Select(_root.GetRelativePath)],
+            Dependencies = reading
+                .Dependencies.RemoveAll(d => reading.EntryPointAnalysis.SupersededDependencies.Contains(d.Id))
+                .AddRange(reading.EntryPointAnalysis.Dependencies),
+            SupersededDependencies = reading.EntryPointAnalysis.SupersededDependencies,
+            ConditionalDependencies = reading.EntryPointAnalysis.ConditionalDependencies,
+            State = reading.State,
+            Entries = reading.EntryPointAnalysis.Entries,
+            Messages = reading.EntryPointAnalysis.Messages,
+            AsksForQuorumQueues = reading.EntryPointAnalysis.AsksForQuorumQueues,
+            OwnEndpoint = reading.Facts.FirstGatewayEndpoint is { } endpoint ? EvidenceMapper.ToEvidence(endpoint) : null,
+            Configuration = reading.Configuration.Files,
+            Load = new LoadQuality
+            {
+                Loader = reading.File.Loader,
+                LoaderReason = reading.File.SourceFallbackReason,
+                Files = reading.File.Sources.Length,
+                PackagesResolved = reading.References.ResolvedPackageCount,
+                PackagesRestored = reading.References.PackagesRestored,
+                PackagesLocal = reading.References.PackagesLocal,
+                PackagesMissing = reading.References.PackagesMissing,
+                PackagesStubbed = reading.References.PackagesStubbed,
+                Candidates = reading.Facts.CandidateCallCount,
+                Bound = reading.Facts.BoundCallCount,
+                MatchedByName = reading.Facts.NameMatchedCallCount,
+            },
+        };
+}

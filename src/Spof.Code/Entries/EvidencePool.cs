@@ -1,0 +1,40 @@
+using Spof.Code.Mapping;
+
+namespace Spof.Code.Entries;
+
+/// <summary>Creates the evidence chains of a program and shares the evidence for each syntax node. Not thread-safe.</summary>
+/// <param name="entryPointCount">The number of entry points, which determines the initial capacity.</param>
+internal sealed class EvidencePool(int entryPointCount)
+{
+    private const int TypicalEvidencePerEntryPoint = 4;
+
+    private readonly Dictionary<SyntaxNode, Evidence> _evidenceByNode = new(entryPointCount * TypicalEvidencePerEntryPoint);
+    private readonly HashSet<(SyntaxTree File, int Line)> _seenLines = [];
+    private readonly List<Evidence> _chain = [];
+
+    public Evidence GetEvidence(SyntaxNode node)
+    {
+        if (!_evidenceByNode.TryGetValue(node, out var evidence))
+        {
+            _evidenceByNode.Add(node, evidence = EvidenceMapper.ToEvidence(node));
+        }
+
+        return evidence;
+    }
+
+    /// <summary>Returns the evidence for the nodes, with one item for each distinct source line.</summary>
+    public ImmutableArray<Evidence> CreateChain(IEnumerable<SyntaxNode> nodes)
+    {
+        _seenLines.Clear();
+        _chain.Clear();
+        foreach (var node in nodes)
+        {
+            if (GetEvidence(node) is var evidence && _seenLines.Add((node.SyntaxTree, evidence.At.Line)))
+            {
+                _chain.Add(evidence);
+            }
+        }
+
+        return [.. _chain];
+    }
+}

@@ -1,0 +1,157 @@
+using System.Text.Json;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Code.Mapping;
+using Spof.Text;
+using SpofAnalyzers.EntryPoints;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.Entries;
+
+/// <summary>Analyzes the entry points of a program and maps the result to the code model.</summary>
+internal static class ProgramEntryPointMapper
+{
+    /// <param name="source">The source code that the program runs.</param>
+    /// <param name="declared">The dependencies of its projects.</param>
+    /// <param name="project">The project file of the program.</param>
+    /// <param name="maxSteps">The maximum number of steps for building the call graph.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
+    public static ProgramAnalysisResult Analyze(
+        ProgramSource source,
+        IEnumerable<CodeDependency> declared,
+        SourcePosition project,
+        long maxSteps,
+        CancellationToken cancellationToken
+    )
+    {
+        var idPrefix = $"code:{source.Name}/";
+        var table = new DependencyTable(source.Dependencies, source.Models, idPrefix);
+        var graph = new CallGraph(new(source.Compilations, cancellationToken), table, maxSteps);
+        var dapr = new DaprIntrinsics(idPrefix);
+        var subscriptions = new DaprSubscriptions(dapr, graph);
+        graph.Intrinsics.Insert(0, dapr);
+        var results = ProgramAnalysis.Run(graph, subscriptions.ApplySubscriptions);
+
+        var used = results.SelectMany(result => result.Dependencies, (_, need) => need.Dependency).ToHashSet();
+        var added = table
+            .AddedDependencies.Where(used.Contains)
+            .OrderBy(dependency => dependency.Id, StringComparer.Ordinal)
+            .ToList();
+        var templates = declared.DistinctBy(dependency => dependency.Id).ToDictionary(dependency => dependency.Id);
+        var superseded = added
+            .Select(dependency => dependency.RefinedFrom)
+            .OfType<RemoteDependency>()
+            .Concat(dapr.SidecarClients);
+        var hops = new EvidencePool(results.Count);
+        var isTemporary = MessageFactFinder.HasTemporaryQueue(graph);
+        return new ProgramAnalysisResult
+        {
+            Gaps =
+            [
+                .. subscriptions.Gaps,
+                .. graph.IsStepLimitExceeded ? [ScanBudget.CreateGap(project, "call graph steps")] : Array.Empty<Gap>(),
+            ],
+            Dependencies = [.. dapr.Dependencies, .. added.Select(dependency => ToModel(dependency, templates, idPrefix))],
+            SupersededDependencies =
+            [
+                .. superseded.Except(used).Select(dependency => dependency.Id).Order(StringComparer.Ordinal),
+            ],
+            ConditionalDependencies = [.. FindConditionalDependencies(table.ExtractedDependencies.Except(used), graph)],
+            Entries =
+            [
+                .. results
+                    .Select(result => ToModel(result, hops))
+                    .OrderBy(entry => entry.Kind)
+                    .ThenBy(entry => entry.Name, StringComparer.Ordinal),
+            ],
+            AsksForQuorumQueues = MessageFactFinder.HasQuorumQueueRequest(graph),
+            Messages =
+            [
+                .. dapr.Messages,
+                .. MessageFactFinder
+                    .Find(graph)
+                    .Select(message => ToModel(message) with { IsTemporary = !message.IsSent && isTemporary }),
+            ],
+        };
+    }
+
+    /// <summary>Converts a conjunction of setting terms to a linked condition; null if there are no terms.</summary>
+    public static SettingCondition? ToModel(IEnumerable<ConditionTerm> terms) =>
+        terms
+            .Reverse()
+            .Aggregate(default(SettingCondition), (rest, term) =>
+                new(term.Variable.Key, [.. term.Values], term.IsOneOf) { And = rest }
+            );
+
+    private static IEnumerable<ConditionalDependency> FindConditionalDependencies(
+        IEnumerable<RemoteDependency> dependencies,
+        CallGraph graph
+    ) =>
+        from dependency in dependencies
+        let settings = graph.Dependencies.GetRegistrationCondition(dependency).Assume(graph.HostCondition).GetPossibleSettings()
+        where !settings.IsTrue && !settings.IsFalse
+        select new ConditionalDependency(
+            dependency.Id,
+            [.. settings.GetConjunctions().Select(ToModel).OfType<SettingCondition>()]
+        );
+
+    private static CodeDependency ToModel(
+        RemoteDependency dependency,
+        Dictionary<string, CodeDependency> templates,
+        string idPrefix
+    )
+    {
+        var address = AddressMapper.ToCodeAddress(dependency.Address!, dependency.Server.ConnectionStringFormat);
+        if (dependency.RefinedFrom is { } template && templates.TryGetValue(template.Id, out var declared))
+        {
+            return declared with { Id = dependency.Id, Address = address, AlternativeTo = [] };
+        }
+
+        return new()
+        {
+            Id = dependency.Id,
+            Technology = JsonNamingPolicy.CamelCase.ConvertName(dependency.Server.Name),
+            Name = dependency.Id[idPrefix.Length..].Split('@')[0],
+            Address = address,
+            Strength = DependencyStrength.Hard,
+            Evidence = EvidenceMapper.ToEvidence([dependency.CreatedAt]),
+        };
+    }
+
+    private static MessageUse ToModel(MessageFact message) =>
+        new(
+            message.IsSent,
+            [.. message.Names.Where(name => LiteralRedactor.RedactLiteral(name, true) == name)],
+            EvidenceMapper.ToEvidence(message.Location)
+        )
+        {
+            IsDeclaredByBus = message.Location is not InvocationExpressionSyntax,
+            Key = message.NameSettingKey,
+        };
+
+    private static ProgramEntry ToModel(EntryPointAnalysisResult result, EvidencePool hops) =>
+        new(
+            Enum.Parse<EntryKind>(result.Entry.Category.ToString()),
+            result.Entry.Name,
+            [.. result.Dependencies.Select(dependency => ToModel(dependency, hops))],
+            hops.GetEvidence(result.Entry.Location),
+            [.. result.UnresolvedCalls.Select(call => new UnknownFact("needs", call.Reason, hops.GetEvidence(call.Location).At))]
+        )
+        {
+            When = [.. result.Entry.Condition.GetConjunctions().Select(ToModel).OfType<SettingCondition>()],
+        };
+
+    private static ProgramEntryDependency ToModel(EntryDependency dependency, EvidencePool hops) =>
+        new(
+            dependency.Dependency.Id,
+            Enum.Parse<DependencyImpact>(dependency.Strength.ToString()),
+            AccessModes.Both,
+            dependency.Reason,
+            hops.CreateChain(dependency.Path)
+        )
+        {
+            When = ToModel(dependency.RequiredSettings),
+            Route = dependency.Route,
+            IsFallback = dependency.IsFallback,
+            IsOfIntegration = dependency.IsOnlyInAspireHealthCheck,
+        };
+}

@@ -1,0 +1,43 @@
+using Spof.Code.Sources;
+
+namespace Spof.Code;
+
+/// <summary>
+/// Finds the projects that can call a library: those that reference it, and all projects in the same process. Tests and AppHosts
+/// are excluded, because they do not run the library in production.
+/// </summary>
+internal sealed class LibraryConsumerIndex
+{
+    private readonly IReadOnlyDictionary<string, ProjectAnalysisState> _projects;
+    private readonly Dictionary<string, HashSet<string>> _projectsInSameProcess = new(ScanRoot.PathComparer);
+
+    public LibraryConsumerIndex(ProjectDependencyOrder order, IReadOnlyDictionary<string, ProjectAnalysisState> readings)
+    {
+        _projects = readings;
+        foreach (var project in order.SortedProjects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.AppHost)))
+        {
+            var closure = order.GetTransitiveReferences(project);
+            foreach (var part in closure)
+            {
+                if (!_projectsInSameProcess.TryGetValue(part.Path, out var together))
+                {
+                    _projectsInSameProcess.Add(part.Path, together = new(ScanRoot.PathComparer));
+                }
+
+                together.Add(project.Path);
+                together.UnionWith(closure.Select(p => p.Path));
+            }
+        }
+    }
+
+    /// <summary>Returns the projects that can call a library. The result is empty for an executable.</summary>
+    public IEnumerable<ProjectAnalysisState> GetConsumers(ProjectAnalysisState library) =>
+        library.File.OutputKind == OutputKind.DynamicallyLinkedLibrary
+        && _projectsInSameProcess.TryGetValue(library.File.Path, out var together)
+            ? together
+                .Where(p => !ScanRoot.PathComparer.Equals(p, library.File.Path))
+                .Order(StringComparer.Ordinal)
+                .Select(p => _projects[p])
+                .Where(r => r.ShouldExtractFacts)
+            : [];
+}

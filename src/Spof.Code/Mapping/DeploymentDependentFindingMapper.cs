@@ -1,0 +1,73 @@
+using System.Globalization;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Code.Entries;
+using Spof.Libraries;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.EntryPoints;
+using SpofAnalyzers.Flow;
+using SpofAnalyzers.Rules;
+
+namespace Spof.Code.Mapping;
+
+/// <summary>Converts the findings whose outcome depends on the deployment, so that the linker can resolve them.</summary>
+internal sealed class DeploymentDependentFindingMapper(Compilation compilation, CancellationToken cancellationToken)
+{
+    private readonly Lazy<CallGraph> _startupGraph = new(() =>
+    {
+        var graph = new CallGraph(new([compilation], cancellationToken), new([], LibraryModels.BuiltIn));
+        StartupEvaluator.Evaluate(graph);
+        return graph;
+    });
+
+    /// <summary>Returns null if the finding does not depend on the deployment.</summary>
+    public DeferredFinding? ToOpenFinding(RuleFinding finding, CodeFinding mapped)
+    {
+        if (finding is { Connection: null, MultiReplicaImpact: null })
+        {
+            return null;
+        }
+
+        var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
+        var isConditional = RegistrationConditions.IsConditional(node);
+        var setting = isConditional || node is TypeDeclarationSyntax ? FindSettingCondition(node) : null;
+
+        // If something other than a setting selects the branch, it is unknown whether the code runs.
+        var consequence = isConditional && setting is null ? null : finding.MultiReplicaImpact?.Consequence;
+        return new DeferredFinding(mapped)
+        {
+            WithSeveralInstances = consequence,
+            SharedPath = finding.MultiReplicaImpact?.Path,
+            When = setting,
+            Connection = finding.Connection is not var (use, address)
+                ? null
+                : new DeferredConnection(
+                    AddressMapper.ToCodeAddress(address),
+                    use.Driver.ToString(),
+                    use.Name,
+                    [.. use.Options],
+                    [.. use.ExemptHosts],
+                    finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)
+                ),
+        };
+    }
+
+    /// <summary>Returns the settings under which startup code makes a call or registers a hosted service, or null.</summary>
+    private SettingCondition? FindSettingCondition(SyntaxNode node)
+    {
+        var graph = _startupGraph.Value;
+        var calls = node is TypeDeclarationSyntax type
+            ? graph
+                .Log.Find("AddHostedService")
+                .Where(call => call.TypeArguments is [var added] && added.Name == type.Identifier.ValueText)
+            : graph
+                .Log.StartupCalls.Where(call => call.Syntax.Contains(node))
+                .GroupBy(call => call.Syntax)
+                .MinBy(same => same.Key.Span.Length);
+        var condition = (calls ?? [])
+            .Aggregate(Condition.False, (any, call) => any.Or(call.Condition))
+            .Assume(graph.HostCondition);
+        return condition.GetPossibleSettings().GetConjunctions().Take(2).ToList() is [var only]
+            ? ProgramEntryPointMapper.ToModel(only)
+            : null;
+    }
+}

@@ -1,0 +1,88 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Microsoft.CodeAnalysis.Text;
+
+namespace Spof.Code.Mapping;
+
+/// <summary>
+/// Converts code locations to evidence, which consists of the position and the source line with secrets masked.
+/// </summary>
+internal static class EvidenceMapper
+{
+    private const int MaxDisplayLength = 100;
+
+    /// <summary>Far exceeds the display length, so that masking secrets cannot shift the truncated end into view.</summary>
+    private const int MaxScannedLineLength = 4_000;
+
+    /// <summary>Caches the display text by tree and line number, because many facts refer to the same lines.</summary>
+    private static readonly ConditionalWeakTable<SyntaxTree, ConcurrentDictionary<int, string>> LineTextCache = [];
+
+    public static ImmutableArray<Evidence> ToEvidence(params IEnumerable<Location?> locations)
+    {
+        var hops = ImmutableArray.CreateBuilder<Evidence>();
+        var seen = new HashSet<(string, int, string)>();
+        foreach (var location in locations)
+        {
+            if (location is not null && ToEvidence(location) is { } hop && seen.Add((hop.At.Path, hop.At.Line, hop.Text)))
+            {
+                hops.Add(hop);
+            }
+        }
+
+        return hops.ToImmutable();
+    }
+
+    /// <summary>Converts locations to evidence, and marks the first item as inferred if the fact was matched by name.</summary>
+    public static ImmutableArray<Evidence> ToEvidence(bool isMatchedByName, params IEnumerable<Location?> locations) =>
+        ToEvidence(locations) is [var first, ..] hops && isMatchedByName
+            ? hops.SetItem(0, first with { How = EvidenceCertainty.Inferred })
+            : ToEvidence(locations);
+
+    /// <summary>Converts a location to evidence; null if the location is not in a file.</summary>
+    public static Evidence? ToEvidence(Location location, EvidenceCertainty how = EvidenceCertainty.Declared)
+    {
+        if (location.Kind is not (LocationKind.SourceFile or LocationKind.ExternalFile))
+        {
+            return null;
+        }
+
+        // The paths of syntax trees are already relative.
+        var span = location.GetLineSpan();
+        var at = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
+        var layer = location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config;
+        return new Evidence(
+            layer,
+            at,
+            location.SourceTree is { } tree ? GetCachedLineText(tree, span.StartLinePosition.Line) : "",
+            how
+        );
+    }
+
+    /// <summary>Returns the evidence for the start of a syntax node.</summary>
+    public static Evidence ToEvidence(SyntaxNode node)
+    {
+        var (tree, start) = (node.SyntaxTree, node.SpanStart);
+        var line = tree.GetText().Lines.GetLineFromPosition(start);
+        return new(
+            EvidenceLayer.Code,
+            new(tree.FilePath, line.LineNumber + 1, start - line.Start + 1),
+            GetDisplayText(tree, line, node)
+        );
+    }
+
+    private static string GetCachedLineText(SyntaxTree tree, int number) =>
+        LineTextCache
+            .GetValue(tree, static _ => new(concurrencyLevel: 1, capacity: 7))
+            .GetOrAdd(number, static (at, file) => GetDisplayText(file, file.GetText().Lines[at], null), tree);
+
+    private static string GetDisplayText(SyntaxTree tree, TextLine line, SyntaxNode? nodeInLine)
+    {
+        // Very long lines, as in generated code, are truncated before they are scanned for secrets.
+        var content = CodeLineRedactor.GetRedactedLine(
+            tree,
+            line.Span.Length <= MaxScannedLineLength ? line.Span : new(line.Start, MaxScannedLineLength),
+            nodeInLine
+        );
+        return content.Length <= MaxDisplayLength ? content : string.Concat(content.AsSpan(0, MaxDisplayLength - 1), "…");
+    }
+}

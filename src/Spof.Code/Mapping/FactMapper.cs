@@ -1,0 +1,87 @@
+using Spof.Code.Projects;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Facts;
+
+namespace Spof.Code.Mapping;
+
+/// <summary>Converts the facts of a compilation to the dependencies and state of a project, in a deterministic order.</summary>
+internal static class FactMapper
+{
+    public static ImmutableArray<CodeDependency> MapDependencies(CompilationFacts facts, ProjectFile project)
+    {
+        var clients = facts.Clients.SelectMany(c => ClientMapper.ToDependencies(c, project.LogicalName, project.Kind));
+        var connections = facts
+            .Connections.SelectMany(c => ConnectionMapper.ToDependencies(c, project.LogicalName, project.Kind))
+            .Select(d => new MappedDependency(d, []));
+        var sorted = clients
+            .Concat(connections)
+            .Select(d => ApplyDeadlines(d, facts))
+            .OrderBy(d => d.Dependency.Id, StringComparer.Ordinal)
+            .ThenBy(d => d.Dependency.Evidence.Length > 0 ? d.Dependency.Evidence[0].At : null);
+        return FallbackDependencyLinker.LinkFallbacks(MakeIdsUnique(sorted));
+    }
+
+    public static ImmutableArray<StateHolder> MapStateHolders(CompilationFacts facts, ProjectFile project) =>
+        [
+            .. facts
+                .State.Select(s => new StateHolder(
+                    $"code:{project.LogicalName}/{s.Member.ContainingType.Name}",
+                    s.Member.ContainingType.Name + "." + s.Member.Name,
+                    s.Description,
+                    s.Tier == StateTier.A,
+                    EvidenceMapper.ToEvidence(s.Location, s.InsertionLocation, s.RemovalLocation)
+                )
+                {
+                    RegisteredBy = [.. s.RegisteringAssemblies],
+                })
+                .OrderBy(s => s.Name, StringComparer.Ordinal)
+                .ThenBy(s => s.Evidence.Length > 0 ? s.Evidence[0].At : null),
+        ];
+
+    /// <summary>Returns the application kind of a project. A library counts as a server if a server references it.</summary>
+    public static ApplicationKind GetApplicationKind(ProjectKind kind, bool runsInServer) =>
+        kind switch
+        {
+            ProjectKind.Library when runsInServer => ApplicationKind.Server,
+            ProjectKind.Web or ProjectKind.Worker => ApplicationKind.Server,
+            ProjectKind.Client => ApplicationKind.Client,
+            ProjectKind.Library => ApplicationKind.Library,
+            _ => ApplicationKind.Tool,
+        };
+
+    private static MappedDependency ApplyDeadlines(MappedDependency mapped, CompilationFacts facts)
+    {
+        var hasDeadline =
+            facts.HasCustomDeadlines || (facts.HasGrpcDeadlines && mapped.Dependency.Technology == TechnologyIds.Grpc);
+        return hasDeadline ? mapped with { Dependency = ResilienceMapper.WithCallerDeadline(mapped.Dependency) } : mapped;
+    }
+
+    /// <summary>
+    /// Makes duplicate ids unique, because one type can hold several connections. Appends the configuration key or the
+    /// technology, and then a number if necessary.
+    /// </summary>
+    private static List<MappedDependency> MakeIdsUnique(IEnumerable<MappedDependency> dependencies)
+    {
+        var taken = new HashSet<string>(StringComparer.Ordinal);
+        var result = new List<MappedDependency>();
+        foreach (var mapped in dependencies)
+        {
+            var dependency = mapped.Dependency;
+            var id = dependency.Id;
+            if (!taken.Add(id))
+            {
+                id +=
+                    "@"
+                    + (dependency.Address.Key ?? char.ToUpperInvariant(dependency.Technology[0]) + dependency.Technology[1..]);
+                for (var (stem, n) = (id, 2); !taken.Add(id); n++)
+                {
+                    id = stem + "#" + n.ToString(System.Globalization.CultureInfo.InvariantCulture);
+                }
+            }
+
+            result.Add(id == dependency.Id ? mapped : mapped with { Dependency = dependency with { Id = id } });
+        }
+
+        return result;
+    }
+}

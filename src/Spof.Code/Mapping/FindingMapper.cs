@@ -1,0 +1,77 @@
+using Spof.Text;
+using SpofAnalyzers.Rules;
+
+namespace Spof.Code.Mapping;
+
+/// <summary>Converts the finding of a code rule to the code model.</summary>
+internal static class FindingMapper
+{
+    public static CodeFinding ToCodeFinding(RuleFinding finding, string assembly)
+    {
+        var properties = finding
+            .Properties.Where(p => !string.IsNullOrEmpty(p.Value))
+            .ToImmutableSortedDictionary(p => p.Key, p => Redaction.RedactText(p.Value!), StringComparer.Ordinal);
+
+        return new CodeFinding(
+            finding.Rule.Id,
+            finding.Severity switch
+            {
+                DiagnosticSeverity.Error => FindingLevel.Error,
+                DiagnosticSeverity.Warning => FindingLevel.Warning,
+                DiagnosticSeverity.Info => FindingLevel.Note,
+                _ => FindingLevel.None,
+            },
+            finding.FormatMessage(),
+            finding.Fix,
+            GetNodeId(finding, assembly, properties),
+            "code:" + assembly,
+            [
+                .. EvidenceMapper
+                    .ToEvidence([finding.Location, .. finding.AdditionalLocations])
+                    .Select(e => WithConfigurationKey(e, properties)),
+            ],
+            properties
+        );
+    }
+
+    public static DeclaredAcceptance? ToStatedAcceptance(AcceptanceInCode? acceptance) =>
+        acceptance is not null && EvidenceMapper.ToEvidence(acceptance.AttributeLocation) is { } at
+            ? new DeclaredAcceptance(acceptance.Owner, acceptance.Reason, acceptance.Until, at.At)
+            : null;
+
+    /// <summary>
+    /// Uses the configuration key as the text of configuration evidence, because the line can contain a password.
+    /// </summary>
+    private static Evidence WithConfigurationKey(Evidence evidence, ImmutableSortedDictionary<string, string> properties) =>
+        evidence is { Layer: EvidenceLayer.Config, Text: "" } && properties.TryGetValue("configKey", out var key)
+            ? evidence with
+            {
+                Text = key,
+            }
+            : evidence;
+
+    /// <summary>
+    /// Returns the id of the first that is known: the third party, the client, the containing type or the project.
+    /// </summary>
+    private static string GetNodeId(RuleFinding finding, string assembly, ImmutableSortedDictionary<string, string> properties)
+    {
+        if (properties.TryGetValue("host", out var host))
+        {
+            return "host:" + host.ToLowerInvariant();
+        }
+
+        if (properties.TryGetValue("clientName", out var client))
+        {
+            return "code:" + assembly + "/" + client;
+        }
+
+        return FindContainingTypeName(finding.Location) is { } type ? "code:" + assembly + "/" + type : "code:" + assembly;
+    }
+
+    private static string? FindContainingTypeName(Location location) =>
+        location
+            .SourceTree?.GetRoot()
+            .FindNode(location.SourceSpan)
+            .FirstAncestorOrSelf<Microsoft.CodeAnalysis.CSharp.Syntax.TypeDeclarationSyntax>()
+            ?.Identifier.ValueText;
+}

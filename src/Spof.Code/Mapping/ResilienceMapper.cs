@@ -1,0 +1,94 @@
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Clients;
+using SpofAnalyzers.Connections;
+
+namespace Spof.Code.Mapping;
+
+/// <summary>Converts the retries, timeouts and other resilience settings in code to the code model.</summary>
+internal static class ResilienceMapper
+{
+    /// <param name="client">The client.</param>
+    /// <param name="calls">The calls that belong to the dependency.</param>
+    public static Resilience ToResilience(ClientFact client, IReadOnlyList<ClientCallSite> calls)
+    {
+        var bounds = ClientCallLimits.ComputeWorstCase(client, calls);
+        var fact = bounds.Resilience;
+        var hasTimeout = bounds.IsDefaultTimeout ? client.Resilience.HasTimeout : fact.HasTimeout;
+        return new Resilience
+        {
+            HasRetry = fact.HasRetry,
+            HasTimeout = hasTimeout,
+            HasCircuitBreaker = fact.HasCircuitBreaker,
+            HasHedging = fact.HasHedging,
+            HasFallback = fact.HasFallback,
+            Retries = fact.Retries,
+            RetryRatio = fact.RetryRatio,
+            TimeoutSeconds = GetFiniteOrNull(fact.TimeoutSeconds),
+            TotalSeconds = GetFiniteOrNull(fact.TotalTimeoutSeconds),
+            IsUnlimited = fact.TotalTimeoutSeconds == double.PositiveInfinity,
+            DefaultLimit = bounds.IsDefaultTimeout ? "HttpClient.Timeout" : null,
+            Evidence = EvidenceMapper.ToEvidence([.. fact.Locations, .. client.TimeoutAssignments.Select(t => t.GetLocation())]),
+        };
+    }
+
+    /// <summary>
+    /// Returns the resilience from the connection's options and from a connection string in the code. A connection string in
+    /// configuration is handled where the configuration is read.
+    /// </summary>
+    public static Resilience ToResilience(ConnectionFact connection)
+    {
+        if (connection.Limits.LibraryDefaults is { } defaults)
+        {
+            return new Resilience
+            {
+                HasRetry = true,
+                Retries = defaults.Retries,
+                TimeoutSeconds = GetFiniteOrNull(defaults.AttemptSeconds),
+                TotalSeconds = GetFiniteOrNull(defaults.AttemptSeconds * (defaults.Retries + 1)),
+                IsUnlimited = defaults.AttemptSeconds == double.PositiveInfinity,
+                DefaultLimit = defaults.AttemptSeconds is null ? null : defaults.MeasuredVersion,
+            };
+        }
+
+        var seconds = connection.Limits.CommandTimeoutSeconds
+            ?? (
+                connection.Address.Text is { } text
+                    ? EndpointParser.Parse(text, connection.Server.ConnectionStringFormat).CommandTimeoutSeconds
+                    : null
+            );
+        bool? hasRetry = connection.Options.Contains(ClientOptions.RetryOnFailure) ? true : null;
+
+        // Neither relational drivers nor the execution strategies of EF Core have a circuit breaker.
+        bool? hasCircuitBreaker = connection.Server.IsRelational ? false : null;
+        return new Resilience
+        {
+            HasRetry = hasRetry,
+            HasTimeout = seconds is null ? null : true,
+            HasCircuitBreaker = hasCircuitBreaker,
+            Retries = connection.Limits.Retries,
+            TimeoutSeconds = seconds,
+            Evidence = EvidenceMapper.ToEvidence(connection.Limits.Locations),
+        };
+    }
+
+    /// <summary>
+    /// Adjusts a dependency for a program that sets its own deadlines. The client's timeout remains an upper bound for a request,
+    /// but the total duration is unknown.
+    /// </summary>
+    public static CodeDependency WithCallerDeadline(CodeDependency dependency) =>
+        dependency with
+        {
+            Resilience = dependency.Resilience with
+            {
+                HasTimeout = true,
+                TimeoutSeconds = dependency.Technology is TechnologyIds.Http or TechnologyIds.Grpc
+                    ? dependency.Resilience.TimeoutSeconds
+                    : null,
+                TotalSeconds = null,
+                IsUnlimited = false,
+            },
+        };
+
+    private static double? GetFiniteOrNull(double? seconds) => seconds is { } known && double.IsFinite(known) ? known : null;
+}

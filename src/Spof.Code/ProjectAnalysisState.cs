@@ -1,0 +1,232 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Spof.Code.Mapping;
+using Spof.Code.Projects;
+using Spof.Code.References;
+using Spof.Code.Sources;
+using Spof.Libraries;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Facts;
+using SpofAnalyzers.Rules;
+
+namespace Spof.Code;
+
+/// <summary>Holds the intermediate results for one project, from its project file to its code model.</summary>
+internal sealed class ProjectAnalysisState(ProjectFile file)
+{
+    public ProjectFile File { get; } = file;
+
+    public ResolvedReferences References { get; set; } = new();
+
+    public ProjectSources Sources { get; set; } = new([], [], []);
+
+    public ProjectConfiguration Configuration { get; set; } = new([], [], []);
+
+    public ProjectAnalyzerConfig? AnalyzerConfig { get; set; }
+
+    public ProjectCatalogs Catalogs { get; set; } = ProjectCatalogs.None;
+
+    /// <summary>
+    /// The library models that apply to the project. They include those of its catalogs after its facts are extracted.
+    /// </summary>
+    public LibraryModels Models { get; private set; } = LibraryModels.BuiltIn;
+
+    public CSharpCompilation? Compilation { get; set; }
+
+    public CompilationFacts Facts { get; set; } = new();
+
+    public ImmutableArray<CodeDependency> Dependencies { get; private set; } = [];
+
+    public ImmutableArray<StateHolder> State { get; private set; } = [];
+
+    /// <summary>The entry points of the program and their dependencies.</summary>
+    public ProgramAnalysisResult EntryPointAnalysis { get; set; } = ProgramAnalysisResult.None;
+
+    public ImmutableArray<CodeFinding> Findings { get; private set; } = [];
+
+    public ImmutableArray<DeferredFinding> OpenFindings { get; private set; } = [];
+
+    /// <summary>The rule id of each finding that is suppressed in code or disabled by configuration.</summary>
+    public ImmutableArray<string> SuppressedRuleIds { get; private set; } = [];
+
+    /// <summary>The domains that the project lists in <c>spof.internal_domains</c>.</summary>
+    public IReadOnlyList<string> InternalDomains { get; private set; } = [];
+
+    /// <summary>True when a web or worker project is this project or references it.</summary>
+    public bool IsServerCode { get; set; }
+
+    /// <summary>
+    /// False for tests, and for an AppHost whose Aspire.Hosting reference, which its rules require, is missing.
+    /// </summary>
+    public bool ShouldExtractFacts =>
+        File.Kind != ProjectKind.Test
+        && (
+            File.Kind != ProjectKind.AppHost
+            || References.References.Any(r => Path.GetFileName(r.Display) == "Aspire.Hosting.dll")
+        );
+
+    /// <summary>The number of possible remote calls that could be neither bound to a symbol nor matched by name.</summary>
+    public int UnresolvedCallCount => Facts.CandidateCallCount - Facts.BoundCallCount - Facts.NameMatchedCallCount;
+
+    /// <summary>Returns the gaps of the project. Reference gaps are omitted for an AppHost, which needs no packages.</summary>
+    public IEnumerable<Gap> GetGaps(ScanRoot root) =>
+        [
+            .. File.Gaps,
+            .. File.Kind == ProjectKind.AppHost ? [] : References.Gaps.Concat(GetPackageGaps(root)),
+            .. Sources.Gaps,
+            .. Configuration.Gaps,
+            .. AnalyzerConfig?.Gaps ?? [],
+            .. Catalogs.Gaps,
+            .. EntryPointAnalysis.Gaps,
+        ];
+
+    /// <summary>Returns a gap that lists the missing packages that can make remote calls.</summary>
+    private IEnumerable<Gap> GetPackageGaps(ScanRoot root)
+    {
+        var packages = string.Join(", ", References.PackagesMissing.Where(id => !Models.IsLocalPackage(id)));
+        if (packages.Length > 0)
+        {
+            yield return new(
+                root.CreatePosition(File.Path),
+                $"Packages not found, so calls into them can only be matched by name: {packages}."
+            )
+            {
+                Subject = GapSubject.Packages,
+            };
+        }
+    }
+
+    public void CreateCompilation(IEnumerable<CSharpCompilation> referenced) =>
+        Compilation = CSharpCompilation.Create(
+            File.AssemblyName,
+            Sources.AllTrees,
+            References.References.Concat(referenced.Select(r => r.ToMetadataReference())),
+            new CSharpCompilationOptions(
+                File.OutputKind,
+                allowUnsafe: File.AllowsUnsafe,
+                specificDiagnosticOptions: File.NoWarn.Select(id => KeyValuePair.Create(id, ReportDiagnostic.Suppress)),
+                concurrentBuild: false,
+                nullableContextOptions: File.IsNullable ? NullableContextOptions.Enable : NullableContextOptions.Disable
+            ).WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities)
+        );
+
+    /// <summary>Extracts the facts of the project and runs the code rules on them.</summary>
+    /// <param name="defaults">The settings to use where the project does not configure its own.</param>
+    /// <param name="environment">The requested environment, whose configuration files are never ignored.</param>
+    /// <param name="consumers">The projects that can call this one, if it is a library.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
+    public void ExtractFactsAndFindings(
+        FactOptions defaults,
+        string? environment,
+        IEnumerable<ProjectAnalysisState> consumers,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!ShouldExtractFacts || Compilation is null)
+        {
+            return;
+        }
+
+        var options = ReadFactOptions(defaults with { ApplicationKind = FactMapper.GetApplicationKind(File.Kind, IsServerCode) });
+        InternalDomains = options.Hosts.OwnDomains;
+        Models = options.Models;
+        var ignored = options
+            .IgnoredEnvironments.Where(e => !e.Equals(environment, StringComparison.OrdinalIgnoreCase))
+            .ToArray();
+        var context = new FactContext(
+            Compilation,
+            ConfigurationView.FromFiles(Configuration.Texts, ignored),
+            options with
+            {
+                IgnoredEnvironments = ignored,
+            },
+            [.. consumers.Select(u => u.Compilation).OfType<CSharpCompilation>()]
+        )
+        {
+            ReferencedPackageIds = References.ReferencedPackageIds,
+            RequestedMajorVersions = References.RequestedMajorVersions,
+            NonGeneratedTrees = Sources.HandwrittenTrees.ToHashSet(),
+        };
+        Facts = FactExtractor.Extract(context, Sources.HandwrittenTrees, cancellationToken);
+        State = FactMapper.MapStateHolders(Facts, File);
+        RunRules(context, Compilation, cancellationToken);
+    }
+
+    private void RunRules(FactContext context, CSharpCompilation compilation, CancellationToken cancellationToken)
+    {
+        var reported = CatalogRuleRunner
+            .AnalyzeCompilation(
+                context,
+                Facts,
+                Sources.HandwrittenTrees,
+                Configuration.Texts.Select(t => t.Path),
+                cancellationToken
+            )
+            .Select(f => f.RelocateInto(compilation))
+            .OfType<RuleFinding>()
+            .ToArray();
+        var afterSuppression = reported.Select(f => CompilerSuppressions.Apply(f, compilation)).ToArray();
+        SuppressedRuleIds =
+        [
+            .. reported.Where((f, i) => afterSuppression[i] is null && !f.DependsOnDeployment).Select(f => f.Rule.Id),
+        ];
+        var mapped = afterSuppression
+            .OfType<RuleFinding>()
+            .Select(f => (Original: f, Finding: MapFinding(f)))
+            .OrderBy(f => f.Finding.RuleId, StringComparer.Ordinal)
+            .ThenBy(f => f.Finding.Evidence.FirstOrDefault()?.At)
+            .ToArray();
+        var mapper = new DeploymentDependentFindingMapper(compilation, cancellationToken);
+        Findings = [.. mapped.Where(f => !f.Original.DependsOnDeployment).Select(f => f.Finding)];
+        OpenFindings = [.. mapped.Select(f => mapper.ToOpenFinding(f.Original, f.Finding)).OfType<DeferredFinding>()];
+
+        CodeFinding MapFinding(RuleFinding finding) =>
+            FindingMapper.ToCodeFinding(finding, File.LogicalName) with
+            {
+                Stated = FindingMapper.ToStatedAcceptance(
+                    AcceptanceInCode.FindCovering(
+                        finding.Rule.Id,
+                        finding.Location,
+                        compilation,
+                        context.GetSemanticModel,
+                        cancellationToken
+                    )
+                ),
+            };
+    }
+
+    private FactOptions ReadFactOptions(FactOptions defaults) =>
+        AnalyzerConfig is null
+            ? defaults
+            : FactOptionsReader.Read(
+                new OptionReader(AnalyzerConfig.Options, Sources.HandwrittenTrees.FirstOrDefault()),
+                Catalogs.Catalogs,
+                defaults
+            );
+
+    /// <summary>Maps the facts to dependencies. Call it after the uses of clients in other projects are known.</summary>
+    public void MapDependencies() => Dependencies = FactMapper.MapDependencies(Facts, File);
+
+    /// <summary>
+    /// Removes the findings about clients that no entry point of this program calls, because a shared library can register
+    /// clients for other programs. Call it after the entry points are analyzed.
+    /// </summary>
+    public void RemoveUnusedClientFindings()
+    {
+        if (
+            EntryPointAnalysis.Entries.All(e => e.Kind == EntryKind.Startup)
+            || EntryPointAnalysis.Entries.Any(e => !e.Unknowns.IsEmpty)
+        )
+        {
+            return;
+        }
+
+        var needed = EntryPointAnalysis.Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
+        var unused = Facts
+            .Clients.Where(c =>
+                c.ExternalRegistration is not null && !Dependencies.Any(d => d.Name == c.Name && needed.Contains(d.Id))
+            )
+            .Select(c => c.Name)
+            .ToHashSet();
+        Findings = Findings.RemoveAll(f => f.Properties.TryGetValue("clientName", out var client) && unused.Contains(client));
+    }
+}

@@ -1,0 +1,255 @@
+using System.Text;
+
+namespace Spof.Code.Projects;
+
+/// <summary>
+/// Expands <c>$(Name)</c> and the common MSBuild string and path functions. No user code is run, and any other expression
+/// is marked as unsupported in the result.
+/// </summary>
+internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, ScanRoot root)
+{
+    private const int MaxDepth = 16;
+
+    public ExpandedText Expand(string text) => Expand(text, 0);
+
+    private ExpandedText Expand(string text, int depth)
+    {
+        if (!text.Contains("$(", StringComparison.Ordinal))
+        {
+            return new ExpandedText(text);
+        }
+
+        if (depth > MaxDepth)
+        {
+            return new ExpandedText("", text);
+        }
+
+        var result = new StringBuilder();
+        string? unsupportedExpression = null;
+        for (var i = 0; i < text.Length; i++)
+        {
+            if (text[i] != '$' || i + 1 >= text.Length || text[i + 1] != '(')
+            {
+                result.Append(text[i]);
+                continue;
+            }
+
+            var end = FindClosingParenthesis(text, i + 1);
+            if (end < 0)
+            {
+                return new ExpandedText(result.ToString(), text);
+            }
+
+            var value = Evaluate(text[(i + 2)..end].Trim(), depth);
+            if (result.Length + value.Text.Length > ComposedValueLimits.MaxLength)
+            {
+                return new ExpandedText("", text);
+            }
+
+            result.Append(value.Text);
+            unsupportedExpression ??= value.UnsupportedExpression;
+            i = end;
+        }
+
+        return new ExpandedText(result.ToString(), unsupportedExpression);
+    }
+
+    private ExpandedText Evaluate(string expression, int depth)
+    {
+        if (expression.StartsWith('['))
+        {
+            return EvaluateStaticFunction(expression, depth);
+        }
+
+        var dot = expression.IndexOf('.');
+        if (dot < 0)
+        {
+            return expression.All(c => char.IsLetterOrDigit(c) || c is '_' or '-')
+                ? properties[expression]
+                : new ExpandedText("", expression);
+        }
+
+        var value = properties[expression[..dot]];
+        return value.IsFullyExpanded ? ApplyStringMethodChain(value.Text, expression, dot, depth) : value;
+    }
+
+    /// <summary>Applies the chain of <c>.Method(…)</c> calls that starts at index <paramref name="dot"/> to a string.</summary>
+    private ExpandedText ApplyStringMethodChain(string value, string expression, int dot, int depth)
+    {
+        while (dot < expression.Length)
+        {
+            var open = expression.IndexOf('(', dot);
+            var close = open < 0 ? -1 : FindClosingParenthesis(expression, open);
+            if (close < 0 || expression[dot] != '.' || ParseArguments(expression[(open + 1)..close], depth) is not { } arguments)
+            {
+                return new ExpandedText("", expression);
+            }
+
+            if (EvaluateStringMethod(value, expression[(dot + 1)..open].Trim(), arguments) is not { } next)
+            {
+                return new ExpandedText("", expression);
+            }
+
+            value = next;
+            dot = close + 1;
+        }
+
+        return new ExpandedText(value);
+    }
+
+    private static string? EvaluateStringMethod(string value, string method, string[] arguments) =>
+        (method.ToUpperInvariant(), arguments) switch
+        {
+            ("CONTAINS", [var a]) => value.Contains(a, StringComparison.Ordinal).ToString(),
+            ("STARTSWITH", [var a]) => value.StartsWith(a, StringComparison.Ordinal).ToString(),
+            ("ENDSWITH", [var a]) => value.EndsWith(a, StringComparison.Ordinal).ToString(),
+            ("REPLACE", [{ Length: > 0 } a, var b]) => value.Length / a.Length * (long)b.Length <= ComposedValueLimits.MaxLength
+                ? value.Replace(a, b, StringComparison.Ordinal)
+                : null,
+            ("TOLOWER" or "TOLOWERINVARIANT", []) => value.ToLowerInvariant(),
+            ("TOUPPER" or "TOUPPERINVARIANT", []) => value.ToUpperInvariant(),
+            ("TRIM", []) => value.Trim(),
+            ("TRIMSTART", [{ Length: 1 } a]) => value.TrimStart(a[0]),
+            ("TRIMEND", [{ Length: 1 } a]) => value.TrimEnd(a[0]),
+            _ => null,
+        };
+
+    private ExpandedText EvaluateStaticFunction(string expression, int depth)
+    {
+        var separatorIndex = expression.IndexOf("]::", StringComparison.Ordinal);
+        var open = separatorIndex < 0 ? -1 : expression.IndexOf('(', separatorIndex);
+        var close = open < 0 ? -1 : FindClosingParenthesis(expression, open);
+        if (
+            close != expression.Length - 1
+            || close < 0
+            || ParseArguments(expression[(open + 1)..close], depth) is not { } arguments
+        )
+        {
+            return new ExpandedText("", expression);
+        }
+
+        var result = InvokeStaticFunction(
+            expression[1..separatorIndex] + "." + expression[(separatorIndex + 3)..open].Trim(),
+            arguments
+        );
+        return result is null ? new ExpandedText("", expression) : new ExpandedText(result);
+    }
+
+    private string? InvokeStaticFunction(string function, string[] arguments) =>
+        (function.ToUpperInvariant(), arguments) switch
+        {
+            ("MSBUILD.GETPATHOFFILEABOVE", [var file]) => FindFileAbove(properties["MSBuildThisFileDirectory"].Text, file),
+            ("MSBUILD.GETPATHOFFILEABOVE", [var file, var from]) => FindFileAbove(GetAbsolutePath(from), file),
+            ("MSBUILD.GETDIRECTORYNAMEOFFILEABOVE", [var from, var file]) => Path.GetDirectoryName(
+                FindFileAbove(GetAbsolutePath(from), file)
+            ) ?? "",
+            ("MSBUILD.NORMALIZEPATH", { Length: > 0 }) => GetAbsolutePath(
+                Path.Combine([.. arguments.Select(ScanRoot.NormalizeSeparators)])
+            ),
+            ("MSBUILD.NORMALIZEDIRECTORY", { Length: > 0 }) => GetAbsolutePath(
+                Path.Combine([.. arguments.Select(ScanRoot.NormalizeSeparators)])
+            ) + Path.DirectorySeparatorChar,
+            ("MSBUILD.ENSURETRAILINGSLASH", [var path]) => EnsureTrailingSlash(path),
+            ("MSBUILD.VALUEORDEFAULT", [var value, var fallback]) => value.Length > 0 ? value : fallback,
+            ("MSBUILD.ISTARGETFRAMEWORKCOMPATIBLE", [var target, var candidate]) => IsTargetFrameworkCompatible(target, candidate)
+                ?.ToString(),
+            ("MSBUILD.GETTARGETFRAMEWORKIDENTIFIER", [var target]) => TargetFrameworks.Parse(target)?.Framework,
+            ("SYSTEM.IO.PATH.COMBINE", { Length: > 0 }) => Path.Combine([.. arguments.Select(ScanRoot.NormalizeSeparators)]),
+            ("SYSTEM.IO.PATH.GETFULLPATH", [var path]) => GetAbsolutePath(path),
+            ("SYSTEM.IO.PATH.GETFILENAME", [var path]) => Path.GetFileName(ScanRoot.NormalizeSeparators(path)),
+            ("SYSTEM.IO.PATH.GETDIRECTORYNAME", [var path]) => Path.GetDirectoryName(ScanRoot.NormalizeSeparators(path)) ?? "",
+            ("SYSTEM.STRING.ISNULLOREMPTY", [var value]) => (value.Length == 0).ToString(),
+            _ => null,
+        };
+
+    private static string EnsureTrailingSlash(string path) =>
+        path.Length == 0 || path[^1] is '/' or '\\' ? path : path + Path.DirectorySeparatorChar;
+
+    /// <summary>Returns whether the target framework can reference the candidate, or null if either is not recognized.</summary>
+    private static bool? IsTargetFrameworkCompatible(string targetMoniker, string candidateMoniker) =>
+        TargetFrameworks.Parse(targetMoniker) is { } target && TargetFrameworks.Parse(candidateMoniker) is { } candidate
+            ? target.CanReference(candidate)
+            : null;
+
+    private string GetAbsolutePath(string path) => ScanRoot.Combine(properties["MSBuildProjectDirectory"].Text, path);
+
+    /// <summary>Returns the path of the nearest file with this name in or above the directory, or an empty string.</summary>
+    private string FindFileAbove(string directory, string file) => root.FindFileAbove(file, directory) ?? "";
+
+    /// <summary>Returns the unquoted and expanded arguments of a call, or null if any of them cannot be evaluated.</summary>
+    private string[]? ParseArguments(string text, int depth)
+    {
+        var arguments = new List<string>();
+        var start = 0;
+        var nested = 0;
+        var quote = '\0';
+        for (var i = 0; i <= text.Length; i++)
+        {
+            if (i == text.Length || (text[i] == ',' && nested == 0 && quote == '\0'))
+            {
+                var argument = text[start..i].Trim();
+                if (argument.Length > 0 || arguments.Count > 0 || i < text.Length)
+                {
+                    var expanded = Expand(RemoveQuotes(argument), depth + 1);
+                    if (!expanded.IsFullyExpanded)
+                    {
+                        return null;
+                    }
+
+                    arguments.Add(expanded.Text);
+                }
+
+                start = i + 1;
+            }
+            else if (quote != '\0')
+            {
+                quote = text[i] == quote ? '\0' : quote;
+            }
+            else if (text[i] is '\'' or '"' or '`')
+            {
+                quote = text[i];
+            }
+            else
+            {
+                nested += text[i] switch
+                {
+                    '(' => 1,
+                    ')' => -1,
+                    _ => 0,
+                };
+            }
+        }
+
+        return [.. arguments];
+    }
+
+    private static string RemoveQuotes(string argument) =>
+        argument.Length >= 2 && argument[0] == argument[^1] && argument[0] is ('\'' or '"' or '`') ? argument[1..^1] : argument;
+
+    private static int FindClosingParenthesis(string text, int open)
+    {
+        var nested = 0;
+        var quote = '\0';
+        for (var i = open; i < text.Length; i++)
+        {
+            if (quote != '\0')
+            {
+                quote = text[i] == quote ? '\0' : quote;
+            }
+            else if (text[i] is '\'' or '"' or '`')
+            {
+                quote = text[i];
+            }
+            else if (text[i] == '(')
+            {
+                nested++;
+            }
+            else if (text[i] == ')' && --nested == 0)
+            {
+                return i;
+            }
+        }
+
+        return -1;
+    }
+}

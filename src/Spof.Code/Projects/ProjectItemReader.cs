@@ -1,0 +1,77 @@
+using System.Xml.Linq;
+
+namespace Spof.Code.Projects;
+
+/// <summary>Reads the attributes and metadata of MSBuild items and expands the property references in them.</summary>
+internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluation, ICollection<Gap> gaps)
+{
+    /// <summary>
+    /// The maximum number of list entries per project. A composed property may expand to thousands of entries, and any
+    /// number of items may reference it.
+    /// </summary>
+    private const int MaxEntries = 100_000;
+
+    private int _entryCount;
+
+    /// <summary>
+    /// Returns the entries of a semicolon-separated attribute. If the attribute references other items or cannot be
+    /// evaluated, reports a gap and returns no entries.
+    /// </summary>
+    public IEnumerable<string> ReadListAttribute(UnevaluatedProjectItem item, string attribute)
+    {
+        if (item.Element.GetAttributeValue(attribute) is not { Length: > 0 } written)
+        {
+            yield break;
+        }
+
+        var list = evaluation.Expansion.Expand(written);
+        if (!list.IsFullyExpanded || list.Text.Contains("@(", StringComparison.Ordinal))
+        {
+            ReportGap(
+                item,
+                $"{item.Element.Name.LocalName} {attribute} '{ProjectEvaluation.TruncateAndRedact(written)}' cannot be evaluated."
+            );
+            yield break;
+        }
+
+        foreach (var name in list.Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        {
+            if (_entryCount == MaxEntries)
+            {
+                _entryCount++;
+                ReportGap(item, $"The project has more than {MaxEntries} item entries; the rest are not read.");
+            }
+
+            if (_entryCount > MaxEntries)
+            {
+                yield break;
+            }
+
+            _entryCount++;
+            yield return name;
+        }
+    }
+
+    /// <summary>Returns the expanded metadata value, or null if it is missing, empty or cannot be evaluated.</summary>
+    public string? GetMetadataValue(UnevaluatedProjectItem item, string name) =>
+        item.Element.GetItemMetadata(name) is { } written
+        && evaluation.Expansion.Expand(written.Trim()) is { IsFullyExpanded: true, Text.Length: > 0 } value
+            ? value.Text
+            : null;
+
+    public void ReportGap(UnevaluatedProjectItem item, string reason, GapKind kind = GapKind.Unread) =>
+        gaps.Add(
+            new Gap(
+                root.CreatePosition(
+                    item.File,
+                    SafeXml.GetLineNumber((XObject)item.Element),
+                    SafeXml.GetColumnNumber(item.Element)
+                ),
+                reason,
+                kind
+            )
+            {
+                Subject = GapSubject.ProjectStatement,
+            }
+        );
+}

@@ -1,0 +1,259 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Text;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Text;
+using Spof.Code.Projects;
+
+namespace Spof.Code.Sources;
+
+/// <summary>The parsed sources of a project.</summary>
+/// <param name="AllTrees">All syntax trees to compile, including generated code.</param>
+/// <param name="HandwrittenTrees">The non-generated syntax trees, which are analyzed.</param>
+/// <param name="Gaps">The files that could not be read.</param>
+internal sealed record ProjectSources(
+    ImmutableArray<SyntaxTree> AllTrees,
+    ImmutableArray<SyntaxTree> HandwrittenTrees,
+    ImmutableArray<Gap> Gaps
+);
+
+/// <summary>Parses the sources of projects. A file that several projects compile with the same options is parsed once.</summary>
+internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
+{
+    /// <summary>Disables nullable analysis, which no rule uses and which adds a second pass over every bound method.</summary>
+    private static readonly KeyValuePair<string, string>[] DisableNullableAnalysisFeatures =
+    [
+        new("run-nullable-analysis", "never"),
+    ];
+
+    private readonly ConcurrentDictionary<(string Path, string Options), Lazy<ParsedSource>> _parsedSources = new();
+
+    public ProjectSources Parse(ProjectFile project, CancellationToken cancellationToken)
+    {
+        var options = new CSharpParseOptions(
+            project.LanguageVersion,
+            DocumentationMode.None,
+            preprocessorSymbols: project.PreprocessorSymbols
+        ).WithFeatures(
+            FileBasedApp.IsSourcePath(project.Path)
+                ? [.. DisableNullableAnalysisFeatures, new("FileBasedProgram", "true")]
+                : DisableNullableAnalysisFeatures
+        );
+        var key = $"{project.LanguageVersion}|{options.Features.Count}|{string.Join('|', project.PreprocessorSymbols)}";
+        var all = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length + 1);
+        var handwritten = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length);
+        var gaps = ImmutableArray.CreateBuilder<Gap>();
+        foreach (var path in project.Sources)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var source = GetOrParse(path);
+            if (source.Gap is not null)
+            {
+                gaps.Add(source.Gap);
+            }
+
+            if (source.Tree is null)
+            {
+                continue;
+            }
+
+            all.Add(source.Tree);
+            if (!source.IsGenerated)
+            {
+                handwritten.Add(source.Tree);
+            }
+        }
+
+        foreach (var tree in new RazorFileLoader(root, project, options, gaps, budget).Parse(handwritten))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (CheckDepth(tree) is { } tooDeep)
+            {
+                gaps.Add(tooDeep);
+                continue;
+            }
+
+            all.Add(tree);
+            handwritten.Add(tree);
+        }
+
+        gaps.AddRange(UnselectedFrameworkCodeFinder.FindUnanalyzedCode(root, project, handwritten));
+        foreach (var generated in project.GeneratedSources)
+        {
+            all.Add(CSharpSyntaxTree.ParseText(generated.Text, options, generated.Name, cancellationToken));
+        }
+
+        if (GenerateUsingsAndAttributes(project) is { Length: > 0 } items)
+        {
+            all.Add(
+                CSharpSyntaxTree.ParseText(
+                    items,
+                    options,
+                    path: project.AssemblyName + ".Items.g.cs",
+                    cancellationToken: cancellationToken
+                )
+            );
+        }
+
+        AddPreviouslyGeneratedSources(
+            all,
+            gaps,
+            project.PreviouslyGeneratedSources.Except(project.Sources, ScanRoot.PathComparer),
+            GetOrParse
+        );
+        return new ProjectSources(all.ToImmutable(), handwritten.ToImmutable(), gaps.ToImmutable());
+
+        ParsedSource GetOrParse(string path) =>
+            _parsedSources.GetOrAdd((path, key), k => new Lazy<ParsedSource>(() => Parse(k.Path, options))).Value;
+    }
+
+    /// <summary>Adds the sources of a previous build, except stale ones that redeclare a type of the current sources.</summary>
+    private static void AddPreviouslyGeneratedSources(
+        ImmutableArray<SyntaxTree>.Builder all,
+        ImmutableArray<Gap>.Builder gaps,
+        IEnumerable<string> paths,
+        Func<string, ParsedSource> parse
+    )
+    {
+        DeclaredTypeNameSet? declared = null;
+        foreach (var source in paths.Select(parse))
+        {
+            declared ??= DeclaredTypeNameSet.FromSyntaxTrees(all);
+            if (source.Gap is not null)
+            {
+                gaps.Add(source.Gap);
+            }
+            else if (source.Tree is not null && declared.TryAdd(source.Tree))
+            {
+                all.Add(source.Tree);
+            }
+        }
+    }
+
+    private ParsedSource Parse(string path, CSharpParseOptions options)
+    {
+        if (!root.Contains(path))
+        {
+            return new ParsedSource(null, false, root.CreateLinkGap(path));
+        }
+
+        try
+        {
+            var relative = root.GetRelativePath(path);
+            if (SourceFileReader.IsMigration(path, relative))
+            {
+                return new ParsedSource(null, true, null);
+            }
+
+            var text = SourceFileReader.Read(path);
+            budget.AddInput(root.Resolve(path) ?? path, text.Length);
+
+            if (NestingDepthGuard.FindExcessiveNesting(text.Length, text.CopyTo) is { } deep)
+            {
+                return new ParsedSource(
+                    null,
+                    false,
+                    new Gap(
+                        ToSourcePosition(relative, text.Lines.GetLinePosition(deep)),
+                        $"Brackets or operators nest deeper than {NestingDepthGuard.MaxDepth} levels; the file is not read.",
+                        GapKind.Error
+                    )
+                );
+            }
+
+            var tree = CSharpSyntaxTree.ParseText(text, options, relative);
+            if (CheckDepth(tree) is { } tooDeep)
+            {
+                return new ParsedSource(null, false, tooDeep);
+            }
+
+            return new ParsedSource(tree, SourceFileReader.IsGenerated(relative, text), FindFirstSyntaxError(tree));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            return new ParsedSource(
+                null,
+                false,
+                new Gap(root.CreatePosition(path), $"File cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
+            );
+        }
+    }
+
+    /// <summary>Returns a gap if the tree exceeds the maximum syntax depth; otherwise, null.</summary>
+    private Gap? CheckDepth(SyntaxTree tree)
+    {
+        var pending = new Stack<(SyntaxNode Node, int Depth)>([(tree.GetRoot(), 0)]);
+        while (pending.TryPop(out var next))
+        {
+            if (next.Depth > budget.MaxSyntaxDepth)
+            {
+                return ScanBudget.CreateGap(new(tree.FilePath, 1), "the depth of syntax");
+            }
+
+            // A short node cannot be deep. Skipping it keeps the compiler from creating objects for most nodes of the tree.
+            if (next.Depth + next.Node.FullSpan.Length > budget.MaxSyntaxDepth)
+            {
+                foreach (var child in next.Node.ChildNodes())
+                {
+                    pending.Push((child, next.Depth + 1));
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Returns a gap for the first syntax error, or null. The rest of the tree is still analyzed. An <c>#error</c> directive
+    /// (CS1029) is intentional and is ignored.
+    /// </summary>
+    private static Gap? FindFirstSyntaxError(SyntaxTree tree)
+    {
+        if (
+            tree.GetDiagnostics().FirstOrDefault(d => d is { Severity: DiagnosticSeverity.Error, Id: not "CS1029" })
+            is not { } error
+        )
+        {
+            return null;
+        }
+
+        return new Gap(
+            ToSourcePosition(tree.FilePath, error.Location.GetLineSpan().StartLinePosition),
+            $"Not valid C# ({error.Id}: {error.GetMessage(CultureInfo.InvariantCulture).TrimEnd('.')}); nearby code may be missed.",
+            GapKind.Error
+        );
+    }
+
+    private static SourcePosition ToSourcePosition(string path, LinePosition position) =>
+        new(path, position.Line + 1, position.Character + 1);
+
+    /// <summary>
+    /// Generates the code that the build emits for <c>Using</c> and <c>InternalsVisibleTo</c> items. Invalid names are skipped.
+    /// </summary>
+    private static string GenerateUsingsAndAttributes(ProjectFile project)
+    {
+        var text = new StringBuilder();
+        foreach (var u in project.Usings.Distinct().Where(u => IsSafeName(u.Name) && (u.Alias is null || IsSafeName(u.Alias))))
+        {
+            var modifier = u.IsStatic ? "static " : "";
+            var aliasPrefix = u.Alias is null ? "" : u.Alias + " = ";
+            text.Append("global using ").Append(modifier).Append(aliasPrefix).Append("global::").Append(u.Name).Append(";\n");
+        }
+
+        foreach (var friend in project.FriendAssemblyNames.Where(IsSafeName))
+        {
+            text.Append("[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"").Append(friend).Append("\")]\n");
+        }
+
+        return text.ToString();
+    }
+
+    private static bool IsSafeName(string text) =>
+        text.All(c => char.IsLetterOrDigit(c) || c is '.' or '_' or '-' or '<' or '>' or ',' or ' ');
+
+    /// <summary>Represents the result of parsing one source file.</summary>
+    /// <param name="Tree">The syntax tree, or null if the file was skipped or could not be read.</param>
+    /// <param name="IsGenerated">Whether the file is compiled only to complete partial types, and is not analyzed.</param>
+    /// <param name="Gap">The problem that occurred while reading the file, or null.</param>
+    private sealed record ParsedSource(SyntaxTree? Tree, bool IsGenerated, Gap? Gap);
+}

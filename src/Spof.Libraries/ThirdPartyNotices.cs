@@ -1,0 +1,68 @@
+namespace Spof.Libraries;
+
+/// <summary>Generates the copyright and license notices for the reference assemblies that are bundled with the tool.</summary>
+internal static class ThirdPartyNotices
+{
+    private const string Preamble = """
+        spof reads calls against the libraries below. It brings reference assemblies of them along: what is public of them, without the bodies
+        of their methods. They are the work of others and come under their licences, whose texts follow the list.
+
+        It runs with Microsoft.Build.Framework, Microsoft.Build.Locator, Microsoft.Build.Utilities.Core, Microsoft.CodeAnalysis,
+        Microsoft.CodeAnalysis.CSharp, Microsoft.NET.StringTools, Microsoft.VisualStudio.SolutionPersistence, System.CommandLine,
+        System.IO.Pipelines, System.Text.Encodings.Web, System.Text.Json and, where it needs no installed one, the .NET runtime: MIT. © Microsoft
+        Corporation. All rights reserved; NuGet.Frameworks, NuGet.Versioning: Apache-2.0. © Microsoft Corporation. All rights reserved;
+        Microsoft.Extensions.AI.Abstractions, Microsoft.Extensions.DependencyInjection.Abstractions, Microsoft.Extensions.Logging.Abstractions: MIT.
+        © Microsoft Corporation. All rights reserved; ModelContextProtocol.Core: Apache-2.0. © Model Context Protocol a Series of LF Projects, LLC;
+        StructuredLogger: MIT. Kirill Osenkov, Microsoft; YamlDotNet: MIT. Copyright (c) Antoine Aubry and contributors;
+        Markdig: BSD-2-Clause. Copyright (c) Alexandre Mutel.
+        """;
+
+    /// <summary>The licenses of packages whose manifests have no license expression, keyed by package ID.</summary>
+    private static readonly Dictionary<string, string> ManuallyVerifiedLicenses = new()
+    {
+        ["starkbank-ecdsa"] = "MIT",
+        ["Stripe.net"] = "Apache-2.0",
+    };
+
+    /// <summary>Returns the text of the third-party notices file.</summary>
+    /// <param name="packages">The bundled packages.</param>
+    /// <param name="licenseFolder">The folder that contains the texts of the approved licenses.</param>
+    /// <exception cref="InvalidOperationException">The license of a package is not approved.</exception>
+    public static string Generate(IEnumerable<RestoredLibraryPackage> packages, string licenseFolder)
+    {
+        var licensed = packages
+            .OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase)
+            .ThenBy(p => p.Version, StringComparer.Ordinal)
+            .Select(p => (Package: p, Licence: GetLicenseId(p, licenseFolder)))
+            .ToArray();
+        var list = licensed.Select(l =>
+            $"{l.Package.Id} {l.Package.Version}: {l.Licence}. {GetCopyrightHolder(l.Package)}. {l.Package.FindManifestElement("projectUrl")?.Value}"
+        );
+        var texts = licensed
+            .Select(l => l.Licence)
+            // Markdig is listed in the preamble, and its license requires the full text.
+            .Append("BSD-2-Clause")
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .Select(l => $"{new string('-', 80)}\n{l}\n\n{File.ReadAllText(GetLicenseTextPath(l, licenseFolder))}");
+        return $"{Preamble}\n\n{string.Join('\n', list)}\n\n{string.Join('\n', texts)}";
+    }
+
+    private static string GetLicenseId(RestoredLibraryPackage package, string licenseFolder)
+    {
+        // If the license expression offers a choice, use the first license.
+        var license = ManuallyVerifiedLicenses.GetValueOrDefault(package.Id)
+            ?? package.FindManifestElement("license")?.Value.Split(" OR ")[0];
+        return license is not null && File.Exists(GetLicenseTextPath(license, licenseFolder))
+            ? license
+            : throw new InvalidOperationException(
+                $"{package.Id}: the licence '{license}' is not among those that let its assemblies travel with the tool. Read it first."
+            );
+    }
+
+    private static string GetLicenseTextPath(string license, string licenseFolder) =>
+        Path.Combine(licenseFolder, license + ".txt");
+
+    private static string GetCopyrightHolder(RestoredLibraryPackage package) =>
+        (package.FindManifestElement("copyright") ?? package.FindManifestElement("authors"))!.Value.Trim().TrimEnd('.');
+}

@@ -1,0 +1,145 @@
+namespace Spof.Linking;
+
+/// <summary>Groups workloads that form one cluster, such as three etcd services, under a single component.</summary>
+internal static class ClusterComponentBuilder
+{
+    /// <summary>Adds a component for each cluster of several workloads and returns the cluster IDs by member ID.</summary>
+    public static IReadOnlyDictionary<string, string> AddClusters(TargetGraph graph, HostResolver hosts)
+    {
+        var clusterByMember = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var workload in graph.Declaration.Workloads)
+        {
+            if (workload.Replication is not { Members.Length: > 1 } replication || clusterByMember.ContainsKey(workload.Id))
+            {
+                continue;
+            }
+
+            var members = replication
+                .Members.Where(m => graph.FindComponent(m) is not null)
+                .Order(StringComparer.Ordinal)
+                .ToImmutableArray();
+            if (members.Length < 2)
+            {
+                continue;
+            }
+
+            var first = graph.FindComponent(members[0])!;
+            var name = replication.ClusterName ?? DeriveClusterName([.. members.Select(m => graph.FindComponent(m)!.Name)]);
+            var id = CreateUniqueId(graph, $"{graph.Declaration.Id}/cluster/{name}");
+            graph.AddComponent(
+                ComponentFactory.CreateVirtual(
+                    id,
+                    name,
+                    first.Kind,
+                    first.Technology,
+                    [.. replication.Evidence, workload.At]
+                ) with
+                {
+                    Replication = replication.Style,
+                    Failover = replication.Failover,
+                }
+            );
+            AddMembers(graph, id, members, replication);
+            foreach (var member in members)
+            {
+                clusterByMember[member] = id;
+            }
+        }
+
+        AddCoordinators(graph, hosts, clusterByMember);
+        return clusterByMember;
+    }
+
+    /// <summary>Returns the common prefix of the member names, or "cluster of X" if that is empty or a member's name.</summary>
+    private static string DeriveClusterName(string[] members)
+    {
+        var length = members[0].TakeWhile((c, i) => members.All(m => i < m.Length && m[i] == c)).Count();
+        var common = members[0][..length].TrimEnd([.. "0123456789-_"]);
+        return common.Length == 0 || members.Contains(common) ? $"cluster of {members[0]}" : common;
+    }
+
+    /// <summary>Appends a number if the ID is taken, for example by a cluster with the same name in another namespace.</summary>
+    private static string CreateUniqueId(TargetGraph graph, string id)
+    {
+        var candidate = id;
+        for (var number = 2; graph.FindComponent(candidate) is not null; number++)
+        {
+            candidate = $"{id}~{number}";
+        }
+
+        return candidate;
+    }
+
+    private static void AddMembers(
+        TargetGraph graph,
+        string id,
+        ImmutableArray<string> members,
+        ReplicationDeclaration replication
+    )
+    {
+        var isRedundant =
+            replication.Style is ReplicationStyle.Quorum or ReplicationStyle.MultiPrimary
+            || replication.Failover.Kind is FailoverKind.Automatic or FailoverKind.ActiveActive;
+        var needed = ComponentFactory.GetRequiredMemberCount(members.Length, replication.Style);
+        graph.AddDependency(
+            new Dependency
+            {
+                From = id,
+                Targets = members,
+                Needed = needed,
+                Strength = DependencyStrength.Hard,
+                Access = AccessModes.Read | AccessModes.Write,
+                Evidence = replication.Evidence,
+                Unknowns = isRedundant
+                    ? []
+                    :
+                    [
+                        new UnknownFact(
+                            "failover",
+                            "the manifests do not show how the cluster fails over",
+                            replication.Evidence.FirstOrDefault()?.At
+                        ),
+                    ],
+            }
+        );
+    }
+
+    /// <summary>Adds a write-only dependency on each failover coordinator, such as the etcd of a Patroni cluster.</summary>
+    private static void AddCoordinators(TargetGraph graph, HostResolver hosts, Dictionary<string, string> clusterByMember)
+    {
+        var done = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var workload in graph.Declaration.Workloads)
+        {
+            if (workload.Replication is not { CoordinatorHosts.Length: > 0 } replication)
+            {
+                continue;
+            }
+
+            var from = clusterByMember.GetValueOrDefault(workload.Id, workload.Id);
+            if (!done.Add(from))
+            {
+                continue;
+            }
+
+            var targets = replication
+                .CoordinatorHosts.Select(host => graph.FindComponent(host)?.Id ?? hosts.Find(host, workload.Scope))
+                .OfType<string>()
+                .Select(id => clusterByMember.GetValueOrDefault(id, id))
+                .Distinct(StringComparer.Ordinal)
+                .ToImmutableArray();
+            if (targets.Length > 0)
+            {
+                graph.AddDependency(
+                    new Dependency
+                    {
+                        From = from,
+                        Targets = targets,
+                        Strength = DependencyStrength.Hard,
+                        Access = AccessModes.Write,
+                        Evidence = replication.Evidence,
+                    }
+                );
+            }
+        }
+    }
+}

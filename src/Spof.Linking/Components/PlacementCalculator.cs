@@ -1,0 +1,134 @@
+namespace Spof.Linking;
+
+/// <summary>Calculates how the instances of a workload are distributed over hosts, zones and regions.</summary>
+internal static class PlacementCalculator
+{
+    public static string FormatDomainId(FailureDomainKind kind, string name) =>
+        $"domain:{kind.ToString().ToLowerInvariant()}/{name}";
+
+    public static ImmutableArray<Placement> CalculatePlacements(WorkloadDeclaration workload)
+    {
+        if (workload.Instances.Min is not { } instanceCount || instanceCount < 1)
+        {
+            return [];
+        }
+
+        var declared = workload.Placement;
+        var hosts = declared.Host is { } host ? ImmutableArray.Create(host) : [];
+        var placements = ImmutableArray.CreateBuilder<Placement>(3);
+        placements.Add(CalculatePlacement(FailureDomainKind.Host, hosts, instanceCount, declared));
+        placements.Add(CalculatePlacement(FailureDomainKind.Zone, declared.Zones, instanceCount, declared));
+        if (declared.Regions.Length > 0)
+        {
+            placements.Add(CalculatePlacement(FailureDomainKind.Region, declared.Regions, instanceCount, declared));
+        }
+
+        return placements.ToImmutable();
+    }
+
+    private static Placement CalculatePlacement(
+        FailureDomainKind kind,
+        ImmutableArray<string> domainNames,
+        int instanceCount,
+        PlacementDeclaration declared
+    )
+    {
+        var rule = FindStrictestHardRule(kind, declared);
+        var evidence = declared.Restrictions.Where(l => l.Kind == kind).Select(l => l.At).ToImmutableArray();
+        if (domainNames.Length == 1)
+        {
+            return new Placement
+            {
+                Kind = kind,
+                Shares = [new DomainShare(FormatDomainId(kind, domainNames[0]), instanceCount)],
+                Evidence = evidence,
+            };
+        }
+
+        if (
+            domainNames.Length == 0
+            && (kind == FailureDomainKind.Host ? declared.SingleHostConstraint : declared.SingleZoneConstraint)
+                is { } singleDomainEvidence
+        )
+        {
+            return new Placement
+            {
+                Kind = kind,
+                Together = Count.FromExact(instanceCount),
+                Evidence = [singleDomainEvidence],
+            };
+        }
+
+        var maxPerDomain = GetMaxInstancesPerDomain(rule, domainNames.Length, instanceCount);
+        if (kind == FailureDomainKind.Host && domainNames.Length == 0)
+        {
+            // A host is in one zone, so the limit per zone also applies per host.
+            var zoneRule = FindStrictestHardRule(FailureDomainKind.Zone, declared);
+            var maxPerZone = GetMaxInstancesPerDomain(zoneRule, declared.Zones.Length, instanceCount);
+            if (maxPerZone < maxPerDomain)
+            {
+                (maxPerDomain, rule) = (maxPerZone, zoneRule);
+            }
+        }
+
+        evidence = rule is null || evidence.Contains(rule.At) ? evidence : evidence.Add(rule.At);
+
+        if (domainNames.Length > 1 && maxPerDomain * domainNames.Length == instanceCount)
+        {
+            // Every domain must hold the maximum, so the exact distribution is known.
+            return new Placement
+            {
+                Kind = kind,
+                Shares =
+                [
+                    .. domainNames
+                        .Order(StringComparer.Ordinal)
+                        .Select(name => new DomainShare(FormatDomainId(kind, name), maxPerDomain)),
+                ],
+                Evidence = evidence,
+            };
+        }
+
+        // By the pigeonhole principle, one of d domains holds at least ⌈n/d⌉ instances. If d is unknown, the bound is one.
+        var minInFullestDomain = domainNames.Length > 1 ? (instanceCount + domainNames.Length - 1) / domainNames.Length : 1;
+        var together =
+            minInFullestDomain == maxPerDomain
+                ? Count.FromExact(minInFullestDomain)
+                : Count.FromRange(minInFullestDomain, maxPerDomain, DescribeColocation(kind, rule, maxPerDomain));
+        return new Placement
+        {
+            Kind = kind,
+            Together = together,
+            Evidence = evidence,
+        };
+    }
+
+    private static string DescribeColocation(FailureDomainKind kind, SpreadDeclaration? rule, int maxInstances) =>
+        rule is null
+            ? $"no placement rule prevents the instances from sharing one {kind.ToString().ToLowerInvariant()}"
+            : $"the rule allows up to {maxInstances} instances in one {kind.ToString().ToLowerInvariant()}";
+
+    /// <summary>Returns the strictest spread rule that the scheduler must obey, or null if there is none.</summary>
+    private static SpreadDeclaration? FindStrictestHardRule(FailureDomainKind kind, PlacementDeclaration declared) =>
+        declared.Spread.Where(s => s.Kind == kind && s.IsHard).OrderBy(s => s.MaxSkew ?? 0).FirstOrDefault();
+
+    /// <summary>
+    /// Returns the maximum number of instances in one domain. It is 1 for anti-affinity, and min(n, ⌊(n+(d−1)·s)/d⌋) for a spread
+    /// with skew s over d domains (the named domains or the declared minimum). It is n if there is no hard rule or d is unknown.
+    /// </summary>
+    private static int GetMaxInstancesPerDomain(SpreadDeclaration? rule, int namedDomains, int n)
+    {
+        if (rule is null)
+        {
+            return n;
+        }
+
+        if (rule.MaxSkew is not { } skew)
+        {
+            return 1;
+        }
+
+        var d = namedDomains > 0 ? namedDomains : rule.MinDomains ?? 0;
+        return d == 0 ? n : Math.Min(n, (n + ((d - 1) * skew)) / d);
+    }
+}

@@ -1,0 +1,77 @@
+namespace Spof.Linking;
+
+/// <summary>Detects redundant workloads behind one name, proxy or cluster that may be scheduled on the same host.</summary>
+internal static class SharedHostAnalysis
+{
+    /// <summary>Adds a host placement to each name, route or cluster that the failure of a shared host could take down.</summary>
+    public static void AddPlacementsForAlternatives(TargetGraph graph)
+    {
+        var alternatives = graph
+            .Dependencies.Where(d =>
+                d.Strength == DependencyStrength.Hard
+                && d.Needed < d.Targets.Length
+                && graph.FindComponent(d.From) is { CanFail: false }
+            )
+            .ToList();
+        var workloads = graph
+            .Declaration.Workloads.Where(_ => alternatives.Count > 0)
+            .ToLookup(w => graph.FindComponent(w.Id)!.Id, StringComparer.Ordinal);
+        foreach (var dependency in alternatives)
+        {
+            var members = dependency
+                .Targets.Select(graph.FindComponent)
+                .OfType<Component>()
+                .Where(CanRunOnOneUnnamedHost)
+                .SelectMany(c => workloads[c.Id])
+                .ToList();
+            var colocated = members
+                .Select(first => FindColocatableGroup(first, members))
+                .FirstOrDefault(g => g.Count > dependency.Targets.Length - dependency.Needed);
+            if (colocated is not null)
+            {
+                var reason =
+                    $"no placement rule prevents {string.Join(" and ", colocated.Take(3).Select(w => $"'{w.Name}'"))} from sharing one host";
+                graph.ReplaceComponent(
+                    graph.FindComponent(dependency.From)! with
+                    {
+                        Placements =
+                        [
+                            new()
+                            {
+                                Kind = FailureDomainKind.Host,
+                                IsOfMembers = true,
+                                Together = Count.FromRange(1, colocated.Count, reason),
+                            },
+                        ],
+                    }
+                );
+            }
+        }
+    }
+
+    private static bool CanRunOnOneUnnamedHost(Component member) =>
+        member.Cloud is null
+        && member.Placements.Any(p =>
+            p is { Kind: FailureDomainKind.Host, Shares.IsEmpty: true } && p.Together.Max >= member.Instances.Min
+        );
+
+    private static List<WorkloadDeclaration> FindColocatableGroup(WorkloadDeclaration first, List<WorkloadDeclaration> members)
+    {
+        List<WorkloadDeclaration> group = [first];
+        foreach (var member in members.Where(m => m.Id != first.Id && !group.Exists(g => AreKeptApart(g, m))))
+        {
+            group.Add(member);
+        }
+
+        return group;
+    }
+
+    private static bool AreKeptApart(WorkloadDeclaration one, WorkloadDeclaration other) =>
+        one.Placement.AntiAffinityWorkloadIds.Contains(other.Id)
+        || other.Placement.AntiAffinityWorkloadIds.Contains(one.Id)
+        || (
+            one.Placement.Zones is [_, ..] zones
+            && !other.Placement.Zones.IsEmpty
+            && !zones.Intersect(other.Placement.Zones).Any()
+        );
+}

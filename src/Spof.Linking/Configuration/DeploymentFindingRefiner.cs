@@ -1,0 +1,379 @@
+using Spof.Text;
+
+namespace Spof.Linking;
+
+/// <summary>Represents a program that runs in one container of one deployment target.</summary>
+/// <param name="Graph">The graph of the target.</param>
+/// <param name="Workload">The workload that runs the program.</param>
+/// <param name="Projects">The program's project, followed by all projects that it references.</param>
+/// <param name="Configuration">The effective configuration in the container.</param>
+internal sealed record RunningProgram(
+    TargetGraph Graph,
+    WorkloadDeclaration Workload,
+    IReadOnlyList<CodeProject> Projects,
+    EffectiveConfiguration Configuration
+);
+
+/// <summary>
+/// Re-evaluates the findings of code rules with facts from the analyzed deployments: connection strings, active configuration
+/// branches and instance counts.
+/// </summary>
+internal static class DeploymentFindingRefiner
+{
+    /// <summary>Returns the refined findings. Findings in code that no analyzed target runs are unchanged.</summary>
+    public static IEnumerable<CodeFinding> RefineFindings(
+        CodeModel code,
+        IEnumerable<RunningProgram> running,
+        IEnumerable<DeploymentTarget> targets
+    )
+    {
+        // Skip development targets that substitute for production, because their settings do not apply there.
+        var analyzedTargetIds = targets
+            .Where(t => t is { Role: TargetRole.Judged, StandsInFor: null })
+            .Select(t => t.Id)
+            .ToHashSet(StringComparer.Ordinal);
+        var runsByProjectId = running
+            .Where(r => analyzedTargetIds.Contains(r.Graph.Declaration.Id))
+            .SelectMany(r => r.Projects, (r, p) => (p.Id, Run: r))
+            .ToLookup(r => r.Id, r => r.Run, StringComparer.Ordinal);
+        var openFindings = code
+            .OpenFindings.Where(o => runsByProjectId.Contains(o.Finding.ProjectId))
+            .ToLookup(o => GetFindingKey(o.Finding));
+        var reportedFindings = code.Findings.ToLookup(GetFindingKey);
+        var refined = openFindings
+            .SelectMany(same => same)
+            .SelectMany(o =>
+                runsByProjectId[o.Finding.ProjectId]
+                    .Select(run => RefineFinding(o, reportedFindings[GetFindingKey(o.Finding)].FirstOrDefault(), run))
+            )
+            .OfType<CodeFinding>();
+        return code
+            .Findings.Where(f => !openFindings.Contains(GetFindingKey(f)) && !IsReplicatedQueue(f, runsByProjectId[f.ProjectId]))
+            .Select(f => MarkIfUnprobed(f, runsByProjectId[f.ProjectId]))
+            .Concat(refined.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(GetFindingKey));
+    }
+
+    /// <summary>Returns the target with the <see cref="Component.ScaleOutBlockers"/> of its programs.</summary>
+    public static DeploymentTarget AddScaleOutBlockers(
+        DeploymentTarget target,
+        CodeModel code,
+        IEnumerable<RunningProgram> running
+    )
+    {
+        var openFindings = code
+            .OpenFindings.Where(o => o is { WithSeveralInstances: not null, Finding.Stated: null })
+            .ToLookup(o => o.Finding.ProjectId, StringComparer.Ordinal);
+        if (openFindings.Count == 0)
+        {
+            return target;
+        }
+
+        var reported = code.Findings.ToLookup(GetFindingKey);
+        var blockers = (
+            from run in running
+            where run.Graph.Declaration.Id == target.Id
+            from finding in run.Projects.SelectMany(p => openFindings[p.Id])
+            where
+                RefineFinding(finding, reported[GetFindingKey(finding.Finding)].FirstOrDefault(), run, minInstances: 2)
+                    is { IsReplicated: true }
+            select (run.Graph.FindComponent(run.Workload.Id)!.Id, Blocker: DescribeBlocker(finding.Finding, run))
+        )
+            .Distinct()
+            .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
+        return target with
+        {
+            Components =
+            [
+                .. target.Components.Select(c => blockers.Contains(c.Id) ? c with { ScaleOutBlockers = [.. blockers[c.Id]] } : c),
+            ],
+        };
+    }
+
+    private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, RunningProgram run)
+    {
+        var type = NodeNameResolver.GetLastSegment(finding.NodeId);
+        return finding.RuleId switch
+        {
+            "SPOF2005" => new("the database file"),
+            "SPOF4003" => new("the in-memory cache"),
+            "SPOF4004" => new("the Data Protection keys"),
+            "SPOF4005" => new("the SignalR messages"),
+            "SPOF4006" => new("the job schedule"),
+            "SPOF4009" => new(type, IsTimer: true),
+            "SPOF4011" => new("the local files"),
+            _ => new(run.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
+        };
+    }
+
+    /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>
+    private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> runs)
+    {
+        if (finding.RuleId != "SPOF2015" || finding.Properties.ContainsKey("queueType"))
+        {
+            return false;
+        }
+
+        var brokers = runs.SelectMany(run =>
+                run.Graph.Declaration.Workloads.Where(w =>
+                    run.Graph.FindComponent(w.Id)?.Technology == Spof.Libraries.Server.RabbitMq.Product
+                )
+            )
+            .ToList();
+        return brokers.Count > 0 && brokers.TrueForAll(IsReplicatedBy);
+
+        bool IsReplicatedBy(WorkloadDeclaration broker)
+        {
+            // A declaration for this queue takes precedence over the default for all queues.
+            var destination = broker
+                .Replication?.Destinations.Where(d => d.Name is null || d.Name == finding.Properties["destination"])
+                .MinBy(d => d.Name is null);
+            return destination?.ReplicationFactor > 1;
+        }
+    }
+
+    private static CodeFinding MarkIfUnprobed(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
+        finding with
+        {
+            HasNoHttpProbe =
+                runs.Any()
+                && runs.All(run =>
+                    run.Graph.Declaration.Kind is TargetKind.Aspire or TargetKind.Kubernetes
+                    && run.Workload.Containers.All(c => c.Probes.IsEmpty)
+                ),
+        };
+
+    private static (string RuleId, SourcePosition? At, string NodeId) GetFindingKey(CodeFinding finding) =>
+        (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
+
+    /// <summary>Returns the finding that applies to one deployment of the code, or null if none does.</summary>
+    /// <param name="open">The finding whose result depends on the deployment.</param>
+    /// <param name="reportedFinding">The finding that the rule reported from the code alone, or null.</param>
+    /// <param name="run">The deployed program.</param>
+    /// <param name="minInstances">The number of instances to assume when fewer are deployed.</param>
+    private static CodeFinding? RefineFinding(
+        DeferredFinding open,
+        CodeFinding? reportedFinding,
+        RunningProgram run,
+        int minInstances = 0
+    )
+    {
+        if (EvaluateConditionChain(open.When, run) is var isActive and not true)
+        {
+            return isActive is null ? reportedFinding : null;
+        }
+
+        var path = open.SharedPath;
+        if (
+            open.Connection is { } connection
+            && run.Configuration.FindAddressSetting(run.Configuration.SelectConfiguredAddress(connection.Address)) is { } setting
+            && IsSettingUnseenByRule(open.Finding, setting, run)
+        )
+        {
+            // The connection string is not in the scanned files, so keep the result from the code alone.
+            if (setting.RawConnectionString is not { } text)
+            {
+                return reportedFinding;
+            }
+
+            reportedFinding = AnalyzeConnectionString(open, connection, text, setting);
+            path = path is null ? null : ConnectionKeywords.Parse(text)?.GetFirstValue("datasource", "filename") ?? path;
+        }
+
+        if (reportedFinding is not null)
+        {
+            reportedFinding = reportedFinding with { Mitigation = FindMitigation(reportedFinding, path, run) };
+        }
+
+        if (open.WithSeveralInstances is not { } consequence)
+        {
+            return reportedFinding;
+        }
+
+        var finding = open.Connection is null ? open.Finding : reportedFinding;
+        if (finding is null || run.Graph.FindComponent(run.Workload.Id) is not { } component)
+        {
+            return reportedFinding;
+        }
+
+        var peers = GetPeerComponents(component, run, finding);
+        var instances = Math.Max(minInstances, peers.Sum(c => (long)(c.Instances.Min ?? 0)));
+        if (instances <= 1 || (path is not null && CanShareVolume(path, peers, run)))
+        {
+            return reportedFinding;
+        }
+
+        return finding with
+        {
+            IsReplicated = true,
+            Message = DiagnosticMessageFormatter.ReplaceConsequence(
+                finding.Message,
+                $"'{component.Name}' runs {instances} replicas: {consequence}."
+            ),
+            Evidence = finding.Evidence.Add(component.Evidence[0]),
+        };
+    }
+
+    /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
+    private static string? FindMitigation(CodeFinding finding, string? path, RunningProgram run)
+    {
+        if (path is null)
+        {
+            var isSingleHub = finding.RuleId == "SPOF4005" && run.Graph.FindComponent(run.Workload.Id)?.Instances.Max == 1;
+            return isSingleHub ? "a single instance needs no backplane" : null;
+        }
+
+        var candidates = FindSharedVolumeNames(path, run.Workload).ToList();
+        var volume = run.Workload.Volumes.FirstOrDefault(v =>
+            candidates.Contains(v.Name)
+            && v.MountPath is { } mount
+            && (path.StartsWith('/') || path.StartsWith('~') || EndsWithFolderOf(mount, path))
+        );
+        return volume is null ? null : $"the files are on the persistent volume at {volume.MountPath}";
+    }
+
+    /// <summary>
+    /// Returns true if a mount path ends with the leading folders of a relative path, as <c>/app/data</c> does for
+    /// <c>data/shop.db</c>.
+    /// </summary>
+    private static bool EndsWithFolderOf(string mount, string relativePath)
+    {
+        var segments = relativePath.Split('/', '\\').Where(segment => segment is not ("" or ".")).ToArray();
+        return Enumerable
+            .Range(1, segments.Length)
+            .Any(count => mount.TrimEnd('/').EndsWith("/" + string.Join('/', segments[..count]), StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns true if a volume that all peer instances share may contain the path.</summary>
+    private static bool CanShareVolume(string path, Component[] peers, RunningProgram run) =>
+        run
+            .Graph.Declaration.Workloads.Where(w => peers.Any(peer => peer.Id == run.Graph.FindComponent(w.Id)?.Id))
+            .Aggregate(FindSharedVolumeNames(path, run.Workload), (common, peer) =>
+                common.Intersect(FindSharedVolumeNames(path, peer))
+            )
+            .Any();
+
+    /// <summary>
+    /// Returns the names of the volumes that all instances of a workload share and that may contain the path. <c>~</c> expands to
+    /// the home folder of root or of the <c>app</c> user of the .NET images.
+    /// </summary>
+    private static IEnumerable<string> FindSharedVolumeNames(string path, WorkloadDeclaration workload)
+    {
+        string[] candidatePaths = path.StartsWith('~') ? ["/root" + path[1..], "/home/app" + path[1..]] : [path];
+        return workload
+            .Volumes.Where(v =>
+                v is { Kind: VolumeKind.Claim or VolumeKind.Host, MountPath: not "" }
+                && (!v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null))
+            )
+            .Where(v =>
+                v.MountPath is not { } mount
+                || candidatePaths.Any(p =>
+                    !p.StartsWith('/') || $"{p}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal)
+                )
+            )
+            .Select(v => v.Name);
+    }
+
+    /// <summary>
+    /// Returns the component and those that run the same program behind the same proxy or name. For timers (SPOF4009), which
+    /// run without a request, identically configured workloads are included too.
+    /// </summary>
+    private static Component[] GetPeerComponents(Component component, RunningProgram run, CodeFinding finding) =>
+        [
+            .. run
+                .Graph.Dependencies.Where(d => d.Targets.Contains(component.Id))
+                .SelectMany(d => d.Targets)
+                .Concat(
+                    run.Graph.Declaration.Workloads.Where(w =>
+                            finding.RuleId == "SPOF4009" && AreIdenticallyConfigured(w, run.Workload)
+                        )
+                        .Select(w => w.Id)
+                )
+                .Append(component.Id)
+                .Select(run.Graph.FindComponent)
+                .OfType<Component>()
+                .Where(c => c.Projects.SequenceEqual(component.Projects))
+                .DistinctBy(c => c.Id),
+        ];
+
+    /// <summary>
+    /// Returns true if two workloads have the same arguments and variables. Any difference or unknown value may indicate a
+    /// different role or tenant.
+    /// </summary>
+    private static bool AreIdenticallyConfigured(WorkloadDeclaration one, WorkloadDeclaration other) =>
+        one.Scope == other.Scope
+        && one.Unknowns.IsEmpty
+        && other.Unknowns.IsEmpty
+        && one.Containers.Length == other.Containers.Length
+        && one.Containers.Zip(other.Containers)
+            .All(pair =>
+                pair.First.Arguments.SequenceEqual(pair.Second.Arguments)
+                && pair.First.Environment.All(v => v.UnknownReason is null)
+                && pair.First.Environment.Select(ToKeyValuePair)
+                    .ToHashSet()
+                    .SetEquals(pair.Second.Environment.Select(ToKeyValuePair))
+            );
+
+    private static (string Key, string Value) ToKeyValuePair(Setting variable) =>
+        (variable.Key, variable.RawConnectionString ?? variable.Display);
+
+    /// <summary>
+    /// Returns true for a value that the rule could not see: one from the deployment or, for a finding in a library, a non-local
+    /// one from the program that references it.
+    /// </summary>
+    private static bool IsSettingUnseenByRule(CodeFinding finding, Setting setting, RunningProgram run) =>
+        run.Configuration.IsDeployed(setting)
+        || (
+            finding.ProjectId != run.Projects[0].Id && setting.Endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
+        );
+
+    /// <summary>
+    /// Evaluates all parts of a condition. Returns null if the result is unknown. An empty value counts as empty if the whole
+    /// environment of the container is known.
+    /// </summary>
+    private static bool? EvaluateConditionChain(SettingCondition? when, RunningProgram run) =>
+        when is null ? true : EvaluateSingleCondition(when, run) & EvaluateConditionChain(when.And, run);
+
+    private static bool? EvaluateSingleCondition(SettingCondition when, RunningProgram run)
+    {
+        var staysEmpty =
+            run.Configuration.Find(when.Key) is { NonSecretValue.Length: 0, UnknownReason: null }
+            && run.Workload.Unknowns.IsEmpty;
+        return staysEmpty && when.Values.Contains("") == when.IsOneOf
+            ? true
+            : ConfiguredPrograms.EvaluateCondition(when, run.Configuration);
+    }
+
+    private static CodeFinding? AnalyzeConnectionString(
+        DeferredFinding open,
+        DeferredConnection connection,
+        string connectionString,
+        Setting setting
+    )
+    {
+        var finding = open.Finding;
+        var use = new ConnectionUse(
+            Enum.Parse<ConnectionDriver>(connection.Driver),
+            connection.Name,
+            connection.Address.Key,
+            connection.Options,
+            connection.ExemptHosts
+        );
+        if (use.Analyze(finding.RuleId, connectionString, setting.Key) is not { } result)
+        {
+            return null;
+        }
+
+        var defaultSeverity = result.IsWarning ? FindingLevel.Warning : FindingLevel.Note;
+        var severity = finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty) ? finding.Level : defaultSeverity;
+        var nodeId = result.Host is null ? finding.NodeId : "host:" + result.Host;
+        return finding with
+        {
+            Level = severity,
+            Message = DiagnosticMessageFormatter.Format(connection.MessageFormat, result.Arguments),
+            Fix = result.Fix,
+            NodeId = nodeId,
+            Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
+            Properties = result.Host is null ? finding.Properties : finding.Properties.SetItem("host", result.Host),
+        };
+    }
+}

@@ -1,0 +1,44 @@
+namespace Spof.Linking;
+
+/// <summary>
+/// Finds fallbacks that call the same server as the dependency that they replace. Only the configuration shows that two keys
+/// point to one server.
+/// </summary>
+/// <param name="dependencies">The dependencies of a program and of the projects that it references.</param>
+/// <param name="configuration">The configuration of the program.</param>
+internal sealed class SameServerFallbackDetector(IEnumerable<CodeDependency> dependencies, EffectiveConfiguration configuration)
+{
+    private readonly ILookup<string, CodeDependency> _dependencies = dependencies.ToLookup(dependency => dependency.Id);
+
+    /// <summary>Makes each handled failure of an entry unknown if a fallback of the entry calls the same server.</summary>
+    public ProgramEntry Apply(ProgramEntry entry)
+    {
+        var fallbacks = entry.Needs.Where(need => need.IsFallback).ToList();
+        return fallbacks.Count == 0 ? entry : entry with { Needs = [.. entry.Needs.Select(need => Apply(need, fallbacks))] };
+    }
+
+    private ProgramEntryDependency Apply(ProgramEntryDependency need, List<ProgramEntryDependency> fallbacks)
+    {
+        var isShared =
+            need is { Level: DependencyImpact.Soft, IsFallback: false }
+            && fallbacks.Exists(fallback => fallback.Dependency != need.Dependency && HaveSameServer(need, fallback));
+        return isShared ? need with { Level = DependencyImpact.Unknown, Reason = "a fallback calls the same server" } : need;
+    }
+
+    private bool HaveSameServer(ProgramEntryDependency first, ProgramEntryDependency second) =>
+        _dependencies[first.Dependency].FirstOrDefault() is { } one
+        && _dependencies[second.Dependency].FirstOrDefault() is { } other
+        && one.Technology == other.Technology
+        && FindEndpoint(one) is { } address
+        && FindEndpoint(other) is { } otherAddress
+        && address.Host == otherAddress.Host
+        && (address.Port is null || otherAddress.Port is null || address.Port == otherAddress.Port);
+
+    /// <summary>Returns the only endpoint of a dependency; null if it has several, or if it is unknown.</summary>
+    private EndpointAddress? FindEndpoint(CodeDependency dependency)
+    {
+        var address = configuration.SelectConfiguredAddress(dependency.Address);
+        var endpoints = configuration.FindAddressSetting(address)?.Endpoints ?? address.Endpoints;
+        return endpoints is [var only] ? only : null;
+    }
+}

@@ -1,0 +1,85 @@
+namespace Spof.Linking;
+
+/// <summary>Collects the assumptions that the analysis makes where the inputs give no information, for the report.</summary>
+internal static class DeploymentAssumptions
+{
+    public static ImmutableArray<Assumption> Collect(
+        ImmutableArray<DeploymentTarget> targets,
+        ImmutableArray<TargetDeclaration> declarations
+    )
+    {
+        var assumptions = ImmutableArray.CreateBuilder<Assumption>();
+        var components = targets.SelectMany(t => t.Components).ToArray();
+        if (components.Any(c => c is { CanFail: true, Capacity: null, Instances.Max: null or > 1 } && !c.Kind.IsStore()))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "stateless-needs-one",
+                    "One instance of a stateless component can carry its load, unless load and capacity are declared."
+                )
+            );
+        }
+
+        if (components.Any(c => c.Kind == ComponentKind.ThirdParty))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "third-party-is-one",
+                    "An external host counts as one component, regardless of what runs behind it."
+                )
+            );
+        }
+
+        if (declarations.SelectMany(t => t.Routes).Any(r => r.IsPublic && r.ProxyWorkloadId is null))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "ingress-by-platform",
+                    "The ingress controller is not declared here. It is assumed that the platform provides it and that it is up."
+                )
+            );
+        }
+
+        if (declarations.Any(t => t.Kind == TargetKind.Kubernetes))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "cluster-by-platform",
+                    "Cluster DNS, the control plane and the image registry are not declared here. They are assumed to be up."
+                )
+            );
+        }
+
+        if (components.Any(c => c.Cloud is not null))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "cloud-spreads",
+                    "A cloud provider places the instances of a service on different hosts and spreads them evenly over the allowed zones. An unknown region is assumed to have zones."
+                )
+            );
+        }
+
+        if (components.Any(c => c.Replication == ReplicationStyle.PrimaryReplica && c.Failover.Kind == FailoverKind.Automatic))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "failover-works",
+                    "An automatic failover succeeds if a standby and the failover coordinator are up."
+                )
+            );
+        }
+
+        if (components.Any(c => c.Capacity is not null && c.Instances is { IsExact: false, IsUnknown: false }))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "overload-before-scaling",
+                    "An overload is immediate. Instances that an autoscaler would add do not count, because it first has to measure the load (every 15 seconds by default) and start them."
+                )
+            );
+        }
+
+        return assumptions.ToImmutable();
+    }
+}

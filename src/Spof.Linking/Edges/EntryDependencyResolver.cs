@@ -1,0 +1,100 @@
+namespace Spof.Linking;
+
+/// <summary>
+/// Derives the strength and phase of dependencies from the entry points of a program. A call that no entry point reaches is not a
+/// hard dependency.
+/// </summary>
+internal sealed class EntryDependencyResolver
+{
+    private readonly ProgramEntry[] _entries;
+    private readonly ILookup<string, (ProgramEntry Entry, ProgramEntryDependency Need)> _needs;
+
+    public EntryDependencyResolver(CodeProject program)
+    {
+        // The dependencies of a health endpoint affect restarts and routing, not responses.
+        _entries = [.. program.Entries.Where(e => e.Kind != EntryKind.Health)];
+        _needs = _entries
+            .SelectMany(e => e.Needs, (e, n) => (Entry: e, Need: n))
+            .ToLookup(n => n.Need.Dependency, StringComparer.Ordinal);
+    }
+
+    /// <summary>
+    /// Returns the dependency with the combined strength and phase of all entry points, or unchanged if no entry point is known.
+    /// </summary>
+    public CodeDependency Apply(CodeDependency dependency)
+    {
+        if (_entries.Length == 0 || !dependency.AlternativeTo.IsEmpty)
+        {
+            return dependency;
+        }
+
+        var needs = _needs[dependency.Id].ToArray();
+        var runtimeNeeds = needs.Where(n => n.Entry.Kind != EntryKind.Startup && n.Need.Level > DependencyImpact.Start).ToArray();
+        var failsStart = Array.Exists(needs, n => n is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyImpact.Hard });
+        if (failsStart && dependency.Strength != DependencyStrength.Soft)
+        {
+            dependency = dependency with { Phase = dependency.Phase | UsagePhases.Startup };
+        }
+
+        if (runtimeNeeds.Length == 0)
+        {
+            var isOnlyCalledAtStart = DaprEdges.IsDaprCall(dependency)
+                ? needs.Length > 0
+                : failsStart && IsUsedOnlyByExplicitCalls(dependency);
+            if (isOnlyCalledAtStart && Array.Exists(_entries, e => e.Kind != EntryKind.Startup))
+            {
+                return dependency with { Phase = UsagePhases.Startup };
+            }
+
+            return needs.Length > 0 || MayBeCalledByLibrary(dependency) ? dependency : MarkAsUncalled(dependency);
+        }
+
+        var (_, strongest) = runtimeNeeds.MaxBy(n => n.Need.Level);
+        return dependency with
+        {
+            Strength = ToStrength(strongest.Level),
+            Phase = runtimeNeeds.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, n) => sum | GetPhase(n.Entry.Kind)),
+            Unknowns =
+                strongest.Level == DependencyImpact.Unknown
+                    ? [new UnknownFact(UnknownFact.StrengthSubject, strongest.Reason!, strongest.Chain.FirstOrDefault()?.At)]
+                    : [],
+        };
+    }
+
+    /// <summary>Converts an entry point's dependency level to an edge strength.</summary>
+    public static DependencyStrength ToStrength(DependencyImpact level) =>
+        level switch
+        {
+            DependencyImpact.Hard or DependencyImpact.Start => DependencyStrength.Hard,
+            DependencyImpact.Unknown => DependencyStrength.Unknown,
+            _ => DependencyStrength.Soft,
+        };
+
+    /// <summary>Returns true if a library may use the dependency without a call in source, as with a session store.</summary>
+    private static bool MayBeCalledByLibrary(CodeDependency dependency) =>
+        !IsUsedOnlyByExplicitCalls(dependency)
+        || (dependency.Strength == DependencyStrength.Unknown && dependency.Technology != TechnologyIds.Grpc);
+
+    private CodeDependency MarkAsUncalled(CodeDependency dependency) =>
+        _entries.SelectMany(e => e.Unknowns).FirstOrDefault() is { } unresolved
+            ? dependency with
+            {
+                Strength = DependencyStrength.Unknown,
+                Unknowns = [unresolved with { What = UnknownFact.StrengthSubject }],
+            }
+            : dependency with
+            {
+                Strength = DependencyStrength.Soft,
+            };
+
+    /// <summary>Returns true for dependencies that only explicit calls use: HTTP, gRPC and Dapr.</summary>
+    private static bool IsUsedOnlyByExplicitCalls(CodeDependency dependency) =>
+        dependency.Technology is TechnologyIds.Http or TechnologyIds.Grpc || DaprEdges.IsDaprCall(dependency);
+
+    private static UsagePhases GetPhase(EntryKind kind) =>
+        kind switch
+        {
+            EntryKind.Consumer or EntryKind.Job or EntryKind.Background => UsagePhases.Background,
+            _ => UsagePhases.Request,
+        };
+}

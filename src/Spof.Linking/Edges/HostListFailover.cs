@@ -1,0 +1,85 @@
+using Spof.Libraries;
+
+namespace Spof.Linking;
+
+/// <summary>
+/// Adjusts edges for clients that do not fail over reliably across a list of hosts. Some clients try the next host only if the
+/// first refuses the connection, so a host that is off or unresponsive fails every attempt.
+/// </summary>
+internal static class HostListFailover
+{
+    private static readonly Weakness RoundRobinWithoutRetryWeakness = new(
+        WeaknessKind.NoFailover,
+        "Service discovery uses round-robin, and a call to a failed endpoint is not retried.",
+        new("Add a retry handler before 'AddServiceDiscovery'.", "Disable retries for methods that are not idempotent.")
+    );
+
+    /// <summary>Makes every endpoint required if service discovery uses round-robin without retries.</summary>
+    /// <remarks>
+    /// Measured with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints down, every second call fails. With
+    /// a retry budget, the same happens to a busy client.
+    /// </remarks>
+    public static LinkedDependency RequireAllHostsIfRoundRobinWithoutRetry(LinkedDependency linked) =>
+        linked
+            is {
+                Code:
+                {
+                    Address.Origin: AddressOrigin.ServiceDiscovery,
+                    Technology: TechnologyIds.Http,
+                    Resilience: { HasRetry: false, HasHedging: not true }
+                },
+                Edge: { Targets.Length: > 1 } edge
+            }
+            ? linked with
+            {
+                Edge = edge with { Needed = edge.Targets.Length, Weakness = RoundRobinWithoutRetryWeakness },
+            }
+            : linked;
+
+    /// <summary>
+    /// Returns an edge of unknown strength for each listed host that the client may fail to skip when it is down.
+    /// </summary>
+    public static IEnumerable<Dependency> GetEdgesToHostsWithoutFailover(LinkedDependency linked)
+    {
+        if (
+            linked is
+            {
+                Code: { Address.Origin: AddressOrigin.ServiceDiscovery, Resilience.RetryRatio: < 0.5 },
+                Edge: { Strength: DependencyStrength.Hard, Targets.Length: > 1 } budgeted
+            }
+        )
+        {
+            var busy = new UnknownFact(
+                UnknownFact.StrengthSubject,
+                "only a retry selects another endpoint, and a busy client quickly exhausts its retry budget",
+                budgeted.Evidence.FirstOrDefault()?.At
+            );
+            return budgeted.Targets.Select(t =>
+                budgeted with
+                {
+                    Targets = [t],
+                    Needed = 1,
+                    Strength = DependencyStrength.Unknown,
+                    Unknowns = [busy],
+                }
+            );
+        }
+
+        if (
+            linked.Edge is not { Strength: DependencyStrength.Hard, Targets: { Length: > 1 } targets } edge
+            || Server.FindByName(linked.Code.Technology)?.Driver is not { HostList: HostListSupport.OnlyAfterRefusal } driver
+        )
+        {
+            return [];
+        }
+
+        // Unless the client keeps the order of the list, any host can be tried first.
+        var first = linked.Setting?.Options.Contains("loadBalance=failover") == true ? targets[..1] : targets;
+        var unknown = new UnknownFact(
+            UnknownFact.StrengthSubject,
+            $"the client tries the next host only if this one refuses the connection; if the host is off or does not respond, connecting fails after {driver.ConnectTimeout?.Seconds} s (measured with {driver.MeasuredVersions})",
+            edge.Evidence.FirstOrDefault()?.At
+        );
+        return first.Select(t => edge with { Targets = [t], Strength = DependencyStrength.Unknown, Unknowns = [unknown] });
+    }
+}

@@ -1,0 +1,617 @@
+using Spof.Text;
+
+namespace Spof.Linking;
+
+/// <summary>
+/// Splits a program into groups of routes that have the same dependencies, so that a failure affects only the routes that need
+/// the failed component. Each group is a virtual component that depends on the program and on the group's own dependencies. A
+/// caller of a route depends only on that route's group. Consumers and jobs are grouped the same way, and each such group is an
+/// entry point.
+/// </summary>
+/// <param name="graph">The graph of the deployment target.</param>
+/// <param name="routeSettings">The user's settings for individual routes, by the id of the entry point that leads to them.</param>
+internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, EntryPointSetting> routeSettings)
+{
+    /// <summary>A program with more groups is analyzed as a whole, which bounds the size of the graph.</summary>
+    private const int MaxGroups = 200;
+
+    /// <summary>The suffix of a program's id that identifies the component for all its routes together.</summary>
+    public const string AnyRouteSuffix = "#any route";
+
+    /// <summary>The route groups by program id. The list is empty for a program that is not split.</summary>
+    private readonly Dictionary<string, IReadOnlyList<RouteGroup>> _groupsByProgram = new(StringComparer.Ordinal);
+
+    /// <summary>The route index of each program whose routes are called, by program id.</summary>
+    private readonly Dictionary<string, RouteIndex<RouteGroup>> _routeIndexByProgram = new(StringComparer.Ordinal);
+
+    private readonly List<(string Program, EntryPointSetting Setting)> _routeSettingsByProgram = [];
+
+    /// <summary>The consumers and jobs that no entry point represents yet, by program id.</summary>
+    private readonly Dictionary<string, ProgramEntry[]> _backgroundEntriesByProgram = new(StringComparer.Ordinal);
+
+    private readonly List<EntryPoint> _backgroundEntryPoints = [];
+
+    /// <summary>Splits the programs, and returns the entry points with one per route group instead of one per program.</summary>
+    public ImmutableArray<EntryPoint> SplitIntoGroups(ImmutableArray<EntryPoint> entryPoints)
+    {
+        var servingPrograms = entryPoints.Select(e => FindServingProgram(graph, e)).ToArray();
+        _routeSettingsByProgram.AddRange(
+            entryPoints.SelectMany(
+                (e, i) => servingPrograms[i] is { } program ? routeSettings[e.Id].Select(s => (program.Id, s)) : []
+            )
+        );
+
+        var backgroundWork = BackgroundWorkFinder.FindBackgroundWork(graph, entryPoints).ToList();
+        backgroundWork.ForEach(w => _backgroundEntriesByProgram.Add(w.Program.Id, w.Entries));
+        var unresolved = UnresolvedCalls.AddPlaceholderEdges(graph);
+        foreach (
+            var program in servingPrograms
+                .OfType<Component>()
+                .Concat(backgroundWork.Select(w => w.Program))
+                .Concat(GetCallablePrograms())
+        )
+        {
+            SplitIntoGroups(program);
+        }
+
+        unresolved.RecordUses();
+
+        // Other repositories may call any program.
+        graph.ExternalConnections?.RouteGroupParts.AddRange(
+            _groupsByProgram.SelectMany(
+                p => p.Value,
+                (p, g) => new ServedRouteGroup(p.Key + AnyRouteSuffix, GetGroupId(p.Key, g), g.RouteNames)
+            )
+        );
+
+        return
+        [
+            .. entryPoints
+                .SelectMany((e, i) => SplitEntryPoint(e, servingPrograms[i]))
+                .Concat(_backgroundEntryPoints.OrderBy(e => e.Id, StringComparer.Ordinal))
+                .OrderBy(e => e.Tier),
+        ];
+    }
+
+    private IEnumerable<EntryPoint> SplitEntryPoint(EntryPoint entryPoint, Component? program)
+    {
+        if (program is not null && _groupsByProgram[program.Id] is { Count: > 0 } groups)
+        {
+            return GetGroupsReachableFrom(entryPoint, groups).Select(g => CreateGroupEntryPoint(entryPoint, program, g));
+        }
+
+        return
+        [
+            entryPoint with
+            {
+                ComponentId = graph.FindComponent(entryPoint.ComponentId + AnyRouteSuffix)?.Id ?? entryPoint.ComponentId,
+            },
+        ];
+    }
+
+    /// <summary>
+    /// Returns the programs that others may call. A gateway stays whole, because its forwarded routes require all of it.
+    /// </summary>
+    private Component[] GetCallablePrograms()
+    {
+        var gateways = graph.Components.Select(c => c.ServedBy).ToHashSet();
+        return [.. graph.Components.Where(c => graph.ExternalConnections is not null || !gateways.Contains(c.Id))];
+    }
+
+    /// <summary>Returns true if a setting selects a route by its path, or by its method and path.</summary>
+    public static bool MatchesRoute(EntryPointSetting setting, string route) =>
+        setting.Path is { } path
+        && IdPattern.Matches(
+            path,
+            path.Contains(' ', StringComparison.Ordinal) ? route : route[(route.IndexOf(' ', StringComparison.Ordinal) + 1)..]
+        );
+
+    /// <summary>Splits a program after splitting the programs whose routes it calls. Visits each program only once.</summary>
+    private void SplitIntoGroups(Component program)
+    {
+        if (!_groupsByProgram.TryAdd(program.Id, []) || graph.GetProgram(program) is not { } project)
+        {
+            return;
+        }
+
+        var called = GetDependencyIds(project.Entries.AsSpan(), n => n.Route is not null);
+        foreach (
+            var target in graph
+                .GetDependencies(program.Id)
+                .Where(d => d.CodeDependencyIds.Any(called.Contains))
+                .SelectMany(d => d.Targets)
+                .ToArray()
+        )
+        {
+            if (graph.FindComponent(target) is { } other)
+            {
+                SplitIntoGroups(other);
+            }
+        }
+
+        // A dependency that no entry names may be used by libraries for any entry, so it stays on the program.
+        var routes = project.Entries.Where(IsRequestHandler).ToArray();
+        var routeEdges = GetEdgesUsedByEntries(program, routes, UsagePhases.Request);
+        var groups =
+            CreateGroups(program, routes, routeEdges) is { Length: <= MaxGroups } few
+            && routes.Any(r => r.Kind != EntryKind.Other)
+                ? few
+                : [];
+        var backgroundEntries = _backgroundEntriesByProgram.GetValueOrDefault(program.Id, []);
+        var backgroundGroups = CreateGroups(
+            program,
+            backgroundEntries,
+            GetEdgesUsedByEntries(program, backgroundEntries, UsagePhases.Request | UsagePhases.Background)
+        );
+        if (groups.Length > 1 || groups is [{ UserSetting: not null }])
+        {
+            _groupsByProgram[program.Id] = groups;
+            AddGroupComponents(program, routeEdges, groups, [], []);
+        }
+        else if (
+            (backgroundEntries.Length > 0 && routeEdges.Length > 0)
+            || (groups is [var all] && all.Dependencies.Any(IsRouteSpecific))
+        )
+        {
+            // The routes remain one entry point. The split keeps background work independent of the routes' dependencies, and keeps
+            // the routes independent of remote routes that they do not call.
+            AddGroupComponents(
+                program,
+                routeEdges,
+                [],
+                groups is [var only] ? only.Dependencies : routeEdges.Select(d => d with { Phase = UsagePhases.Request }),
+                routes
+            );
+        }
+        else if (!ProxyOwnEndpoints.HasSeparateComponent(graph, program.Id))
+        {
+            // A gateway with separate endpoints no longer has their dependencies, so its routes would appear to need nothing.
+            graph.ReplaceComponent(graph.FindComponent(program.Id)! with { Routes = [.. routes.Select(ProgramRoute.FromEntry)] });
+        }
+
+        if (backgroundGroups.Length > MaxGroups)
+        {
+            var mergedGroup = new RouteGroup(
+                backgroundEntries[0].Name,
+                [.. backgroundEntries.Select(ProgramRoute.FromEntry)],
+                [.. backgroundGroups.SelectMany(g => g.Dependencies).DistinctBy(GetEdgeKeyWithStrength)],
+                null
+            );
+            backgroundGroups = [mergedGroup];
+        }
+
+        foreach (var group in backgroundGroups)
+        {
+            AddBackgroundEntryPoint(
+                program,
+                group,
+                Array.FindAll(backgroundEntries, e => group.Members.Contains(ProgramRoute.FromEntry(e)))
+            );
+        }
+    }
+
+    /// <summary>Returns true for a dependency on one route in another repository, or on one route group in this one.</summary>
+    private bool IsRouteSpecific(Dependency need) =>
+        need.Route is not null
+        || (
+            need.Targets is [var only]
+            && graph.FindComponent(only)?.PartOf is not null
+            && !only.EndsWith(AnyRouteSuffix, StringComparison.Ordinal)
+        );
+
+    private void AddBackgroundEntryPoint(Component program, RouteGroup group, ProgramEntry[] entries)
+    {
+        var part = AddGroupComponent(
+            program,
+            GetGroupId(program.Id, group),
+            group.Key,
+            group.Dependencies.Select(n => n with { Phase = UsagePhases.Background }),
+            group.Members
+        );
+        _backgroundEntryPoints.Add(
+            ApplyUserSettings(
+                group,
+                new()
+                {
+                    Id = part.Id,
+                    Name = program.Name,
+                    Kind = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job)
+                        ? EntryPointKind.ScheduledJob
+                        : EntryPointKind.Consumer,
+                    ComponentId = part.Id,
+                    Routes = group.RouteNames,
+                    Tier = EntryPointFinder.BackgroundWorkTier,
+                    Evidence = [entries[0].At ?? program.Evidence[^1]],
+                }
+            )
+        );
+    }
+
+    /// <summary>Returns the workload that serves an entry point, directly or as a route's only program, or null.</summary>
+    public static Component? FindServingProgram(TargetGraph graph, EntryPoint entryPoint) =>
+        graph.FindComponent(entryPoint.ComponentId) switch
+        {
+            { Kind: ComponentKind.Route } route => graph
+                .GetDependencies(route.Id)
+                .Where(d => d.Targets is [var only] && graph.FindComponent(only) is { Projects.IsEmpty: false })
+                .ToArray()
+                is [var edge]
+                ? graph.FindComponent(edge.Targets[0])
+                : null,
+            var component => component,
+        };
+
+    /// <summary>
+    /// Groups routes by their dependencies. Separates callers of different remote routes if the group limit allows.
+    /// </summary>
+    private RouteGroup[] CreateGroups(Component program, ProgramEntry[] routes, Dependency[] edges) =>
+        CreateGroups(program, routes, edges, GetEdgeKeyWithStrength) is var fineGrainedGroups
+        && (fineGrainedGroups.Length <= MaxGroups || graph.ExternalConnections is null)
+            ? fineGrainedGroups
+            : CreateGroups(program, routes, edges, need => GetEdgeKeyWithStrength(need with { Route = null }));
+
+    private RouteGroup[] CreateGroups(
+        Component program,
+        ProgramEntry[] routes,
+        Dependency[] edges,
+        Func<Dependency, string> getKey
+    )
+    {
+        // Most routes have the same dependencies as another route. A group shows the evidence of its first route.
+        var needsBySignature = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
+        var groups = (
+            from route in routes
+            let setting = _routeSettingsByProgram
+                .Find(s => s.Program == program.Id && MatchesRoute(s.Setting, route.Name))
+                .Setting
+            let routeNeeds = needsBySignature.GetOrAdd((setting, GetDependencySignature(route)), _ => GetRouteDependencies(route))
+            group (Route: ProgramRoute.FromEntry(route), routeNeeds.Needs) by (Stated: setting, routeNeeds.Key) into g
+            select new RouteGroup(
+                g.First().Route.Name,
+                [.. g.Select(r => r.Route)],
+                [.. g.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(GetEdgeKey)],
+                g.Key.Stated
+            )
+        ).ToArray();
+
+        // Two routes can have the same display name if part of their path is hidden.
+        return
+        [
+            .. groups.Select(
+                (g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g
+            ),
+        ];
+
+        (Dependency[] Needs, string Key) GetRouteDependencies(ProgramEntry route)
+        {
+            Dependency[] needs = [.. edges.SelectMany(e => NarrowEdgeToRoute(e, route))];
+            return (needs, string.Join(',', needs.Select(getKey)));
+        }
+    }
+
+    /// <summary>Returns a key that contains everything that determines a route's group.</summary>
+    private static string GetDependencySignature(ProgramEntry route) =>
+        string.Concat(route.Needs.Select(n => $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0"))
+        + (route.Unknowns.IsEmpty ? "" : "?");
+
+    public static bool IsRequestHandler(ProgramEntry entry) =>
+        entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
+
+    /// <summary>
+    /// Returns the groups under an entry point's path, or all groups if the proxy rewrites the path or none matches.
+    /// </summary>
+    private IEnumerable<RouteGroup> GetGroupsReachableFrom(EntryPoint entryPoint, IReadOnlyList<RouteGroup> groups)
+    {
+        if (
+            graph.Declaration.Routes.FirstOrDefault(r => graph.FindComponent(r.Id)?.Id == entryPoint.ComponentId)
+            is not { Path: { } path, RewrittenPathPrefix: null }
+        )
+        {
+            return groups;
+        }
+
+        var exposedPath = RequestPath.FromPattern(path);
+        var matchingGroups = groups
+            .Select(g =>
+                g with
+                {
+                    Members = g.Members.RemoveAll(r =>
+                        !exposedPath.Covers(
+                            RequestPath.FromPattern(r.Name[(r.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..])
+                        )
+                    ),
+                }
+            )
+            .Where(g => !g.Members.IsEmpty)
+            .ToArray();
+        return matchingGroups.Length > 0 ? matchingGroups : groups;
+    }
+
+    private Dependency[] GetEdgesUsedByEntries(Component program, ProgramEntry[] entries, UsagePhases phase)
+    {
+        var named = GetDependencyIds(entries, n => n.Level > DependencyImpact.Start);
+        return
+        [
+            .. graph.GetDependencies(program.Id).Where(d => (d.Phase & phase) != 0 && d.CodeDependencyIds.Any(named.Contains)),
+        ];
+    }
+
+    private static HashSet<string> GetDependencyIds(
+        ReadOnlySpan<ProgramEntry> entries,
+        Predicate<ProgramEntryDependency> shouldInclude
+    )
+    {
+        HashSet<string> ids = [];
+        foreach (var entry in entries)
+        {
+            foreach (var need in entry.Needs)
+            {
+                if (shouldInclude(need))
+                {
+                    ids.Add(need.Dependency);
+                }
+            }
+        }
+
+        return ids;
+    }
+
+    private static string GetEdgeKeyWithStrength(Dependency need) => (int)need.Strength + GetEdgeKey(need);
+
+    private static string GetEdgeKey(Dependency need) =>
+        string.Join('|', need.CodeDependencyIds) + ">" + string.Join('|', need.Targets) + need.Route;
+
+    /// <summary>
+    /// Returns a program's edge as it applies to one route: no edge if the route does not use it, or several if the route calls
+    /// several route groups of another program.
+    /// </summary>
+    private IEnumerable<Dependency> NarrowEdgeToRoute(Dependency edge, ProgramEntry route)
+    {
+        var needs = route
+            .Needs.Where(n => n.Level > DependencyImpact.Start && edge.CodeDependencyIds.Contains(n.Dependency))
+            .ToArray();
+        if (edge.ForwardedRoutes is { } forwarded)
+        {
+            needs =
+            [
+                .. needs
+                    .Where(n => forwarded.ContainsKey(n.Route ?? ""))
+                    .Select(n => n with { Route = forwarded[n.Route ?? ""] }),
+            ];
+        }
+
+        if (needs.Length == 0)
+        {
+            return route.Unknowns is [var unresolvedCall, ..]
+                ?
+                [
+                    edge with
+                    {
+                        Strength = GetWeakerStrength(edge.Strength, DependencyStrength.Unknown),
+                        Unknowns = [unresolvedCall with { What = UnknownFact.StrengthSubject }],
+                    },
+                ]
+                : [];
+        }
+
+        if (
+            edge.Targets is [var only]
+            && only.EndsWith(AnyRouteSuffix, StringComparison.Ordinal)
+            && only[..^AnyRouteSuffix.Length] is var program
+        )
+        {
+            var called = needs
+                .Select(n =>
+                    (
+                        Need: n,
+                        Groups: _routeIndexByProgram
+                            .GetOrAdd(program, id => new(_groupsByProgram[id], g => g.RouteNames))
+                            .FindMatchingGroups(n.Route)
+                    )
+                )
+                .ToArray();
+            if (Array.TrueForAll(called, c => !c.Groups.IsEmpty))
+            {
+                return called
+                    .SelectMany(c => c.Groups, (c, g) => (c.Need, Id: GetGroupId(program, g)))
+                    .GroupBy(c => c.Id, StringComparer.Ordinal)
+                    .Select(g => CreateRouteEdge(g.MaxBy(c => c.Need.Level).Need, edge) with { Targets = [g.Key] });
+            }
+        }
+
+        return
+            edge.Targets is [var host]
+            && graph.ExternalConnections is not null
+            && CrossRepositoryNames.IsPossiblyInternalHost(host)
+            ? needs
+                .GroupBy(n => n.Route)
+                .Select(same => CreateRouteEdge(same.MaxBy(n => n.Level)!, edge) with { Route = same.Key })
+            : [CreateRouteEdge(needs.MaxBy(n => n.Level)!, edge)];
+    }
+
+    private static Dependency CreateRouteEdge(ProgramEntryDependency need, Dependency edge)
+    {
+        // An edge that merges fallbacks keeps its strength, because each call in it is individually allowed to fail.
+        var strength =
+            edge.CodeDependencyIds.Length > 1 || (edge.IsStrengthConfigured && need.Level == DependencyImpact.Unknown)
+                ? edge.Strength
+                : GetWeakerStrength(edge.Strength, EntryDependencyResolver.ToStrength(need.Level));
+        return edge with
+        {
+            Strength = strength,
+            Phase = UsagePhases.Request,
+            Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code)],
+            Unknowns = strength == DependencyStrength.Unknown ? GetUnknownStrengthReasons(need, edge) : [],
+        };
+    }
+
+    private static ImmutableArray<UnknownFact> GetUnknownStrengthReasons(ProgramEntryDependency need, Dependency edge)
+    {
+        if (need.Reason is null && !edge.Unknowns.IsEmpty)
+        {
+            return edge.Unknowns;
+        }
+
+        var reason = need.Reason ?? "nothing shows what follows when it fails";
+        return [new UnknownFact(UnknownFact.StrengthSubject, reason, need.Chain.FirstOrDefault()?.At)];
+    }
+
+    private void AddGroupComponents(
+        Component program,
+        Dependency[] routeEdges,
+        RouteGroup[] groups,
+        IEnumerable<Dependency> sharedEdges,
+        ProgramEntry[] ungrouped
+    )
+    {
+        // A caller that addresses the program by name may use any of its routes.
+        var anyRouteId = program.Id + AnyRouteSuffix;
+        var moved = routeEdges.ToHashSet(ReferenceEqualityComparer.Instance);
+        graph.ReplaceDependencies(d =>
+        {
+            if (moved.Contains(d))
+            {
+                return d.Phase == UsagePhases.Request ? null : d with { Phase = d.Phase & ~UsagePhases.Request };
+            }
+
+            return d.Targets.Contains(program.Id) ? d with { Targets = d.Targets.Replace(program.Id, anyRouteId) } : d;
+        });
+        AddGroupComponent(program, anyRouteId, "(any route)", sharedEdges, [.. ungrouped.Select(ProgramRoute.FromEntry)]);
+        foreach (var group in groups)
+        {
+            var part = AddGroupComponent(program, GetGroupId(program.Id, group), group.Key, group.Dependencies, group.Members);
+            graph.AddDependency(
+                new Dependency
+                {
+                    From = anyRouteId,
+                    Targets = [part.Id],
+                    Strength = DependencyStrength.Hard,
+                    Evidence = [program.Evidence[^1]],
+                }
+            );
+        }
+    }
+
+    private Component AddGroupComponent(
+        Component program,
+        string id,
+        string label,
+        IEnumerable<Dependency> needs,
+        ImmutableArray<ProgramRoute> routes
+    )
+    {
+        var part = ComponentFactory.CreateVirtual(
+            id,
+            $"{program.Name} {label}",
+            ComponentKind.Route,
+            null,
+            [program.Evidence[^1]]
+        ) with
+        {
+            PartOf = program.Id,
+            Routes = routes,
+        };
+        graph.AddComponent(part);
+        graph.AddDependency(
+            new Dependency
+            {
+                From = id,
+                Targets = [program.Id],
+                Strength = DependencyStrength.Hard,
+                Evidence = [program.Evidence[^1]],
+            }
+        );
+        foreach (var need in needs)
+        {
+            graph.AddDependency(need with { From = id });
+        }
+
+        return part;
+    }
+
+    private EntryPoint CreateGroupEntryPoint(EntryPoint programEntryPoint, Component program, RouteGroup group)
+    {
+        var id = GetGroupId(program.Id, group);
+        if (programEntryPoint.ComponentId != program.Id)
+        {
+            id = GetOrAddRouteToGroup(graph.FindComponent(programEntryPoint.ComponentId)!, program, group, id);
+        }
+
+        var part = programEntryPoint with
+        {
+            Id = $"{programEntryPoint.Id}#{group.Key}",
+
+            ComponentId = id,
+            Routes = group.RouteNames,
+        };
+        return ApplyUserSettings(group, part);
+    }
+
+    private static EntryPoint ApplyUserSettings(RouteGroup group, EntryPoint entryPoint) =>
+        group.UserSetting is not { } setting
+            ? entryPoint
+            : entryPoint with
+            {
+                Name = setting.Name,
+                IsNamedByUser = true,
+                Tier = setting.Tier ?? entryPoint.Tier,
+                Owner = setting.Owner ?? entryPoint.Owner,
+                Target = setting.Target ?? entryPoint.Target,
+                ReadTarget = setting.ReadTarget ?? entryPoint.ReadTarget,
+                WriteTarget = setting.WriteTarget ?? entryPoint.WriteTarget,
+            };
+
+    /// <summary>
+    /// Returns the id of a copy of a proxy or ingress route that leads only to one group. Adds the copy if needed.
+    /// </summary>
+    private string GetOrAddRouteToGroup(Component route, Component program, RouteGroup group, string target)
+    {
+        var anyRouteId = program.Id + AnyRouteSuffix;
+        var id = $"{route.Id}#{group.Key}";
+        if (graph.FindComponent(id) is null)
+        {
+            graph.AddComponent(route with { Id = id, Aliases = [], Name = $"{route.Name} {group.Key}" });
+            foreach (var edge in graph.GetDependencies(route.Id))
+            {
+                graph.AddDependency(
+                    edge with
+                    {
+                        From = id,
+                        Targets = [.. edge.Targets.Select(t => t == anyRouteId ? target : t)],
+                    }
+                );
+            }
+        }
+
+        return id;
+    }
+
+    private static string GetGroupId(string program, RouteGroup group) => $"{program}#{group.Key}";
+
+    private static DependencyStrength GetWeakerStrength(DependencyStrength a, DependencyStrength b) =>
+        GetStrengthRank(a) < GetStrengthRank(b) ? a : b;
+
+    private static int GetStrengthRank(DependencyStrength strength) =>
+        strength switch
+        {
+            DependencyStrength.Soft => 0,
+            DependencyStrength.Unknown => 1,
+            _ => 2,
+        };
+}
+
+/// <summary>Represents the routes of a program that have the same dependencies.</summary>
+/// <param name="Key">The name of the first route, which identifies the group.</param>
+/// <param name="Members">The routes in the group.</param>
+/// <param name="Dependencies">The dependencies of the routes, other than the program itself.</param>
+/// <param name="UserSetting">The user's settings for the routes, or null if there are none.</param>
+internal sealed record RouteGroup(
+    string Key,
+    ImmutableArray<ProgramRoute> Members,
+    ImmutableArray<Dependency> Dependencies,
+    EntryPointSetting? UserSetting
+)
+{
+    /// <summary>The names of the routes.</summary>
+    public ImmutableArray<string> RouteNames => [.. Members.Select(route => route.Name)];
+}

@@ -1,0 +1,320 @@
+using Spof.Text;
+
+namespace Spof.Linking;
+
+/// <summary>
+/// Redirects edges from host names to the components of other repositories that provide them. A name with no provider, or with
+/// several, is reported as an unresolved address.
+/// </summary>
+/// <param name="graph">The merged graph, which contains the components of all repositories.</param>
+/// <param name="providers">The index of the names that the repositories provide.</param>
+/// <param name="fragments">The fragments of all repositories.</param>
+internal sealed class CrossRepositoryHostLinker(
+    TargetGraph graph,
+    ProviderIndex providers,
+    IReadOnlyList<RepositoryFragment> fragments
+)
+{
+    /// <summary>The maximum length of an alias chain to follow. Real chains are shorter.</summary>
+    private const int MaxAliasDepth = 4;
+
+    private const int MaxListedCandidates = 5;
+
+    private readonly Dictionary<(string Repository, string Id), SharedName> _requiredHosts = fragments
+        .SelectMany(
+            f => f.Body.Needs.Where(n => CrossRepositoryNames.IsHostId(n.NodeId)),
+            (f, n) => (Key: (f.Head.Repository, n.NodeId), Need: n)
+        )
+        .DistinctBy(n => n.Key)
+        .ToDictionary(n => n.Key, n => n.Need);
+
+    /// <summary>The external hosts by id. If several repositories name a host, holds the most detailed component.</summary>
+    private readonly Dictionary<string, Component> _externalHosts = fragments
+        .SelectMany(f => f.Body.System.Targets)
+        .SelectMany(t => t.Components)
+        .Where(c => CrossRepositoryNames.IsHostId(c.Id))
+        .GroupBy(c => c.Id, StringComparer.Ordinal)
+        .ToDictionary(same => same.Key, same => same.MaxBy(c => (c.IsInOwnDomain, c.Evidence.Length))!, StringComparer.Ordinal);
+
+    private readonly ILookup<string, ServedRouteGroup> _parts = fragments
+        .SelectMany(f => f.Body.Parts)
+        .ToLookup(p => p.NodeId, StringComparer.Ordinal);
+    private readonly Dictionary<string, RouteIndex<ServedRouteGroup>> _routes = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Caller, string Host)> _countedCalls = [];
+
+    /// <summary>Adds an edge from a repository's own graph.</summary>
+    public void AddEdge(string repository, Dependency edge) =>
+        AddEdge(repository, edge, id => _requiredHosts.GetValueOrDefault((repository, id)), isSearchedLocally: true);
+
+    /// <summary>Adds an edge for code from another repository that runs in a workload of the given repository.</summary>
+    public void AddEdge(
+        string repository,
+        Dependency edge,
+        ImmutableArray<EndpointAddress> endpoints,
+        string? namespaceName,
+        string technology
+    )
+    {
+        var needs = new Dictionary<string, SharedName>(StringComparer.Ordinal);
+        var scratch = new TargetGraph(
+            new()
+            {
+                Id = "",
+                Name = "",
+                Kind = TargetKind.Kubernetes,
+            }
+        );
+        foreach (var endpoint in endpoints)
+        {
+            var name = CrossRepositoryNames.GetCanonicalPlatformName(endpoint.Host, namespaceName);
+            var externalHostId = name is null ? ExternalHosts.GetOrAdd(scratch, endpoint, technology, edge.Evidence[^1]) : null;
+            var id = externalHostId ?? "host:" + (name ?? endpoint.Host);
+            _externalHosts.TryAdd(
+                id,
+                scratch.FindComponent(id)
+                    ?? ComponentFactory.CreateExternalHost(
+                        endpoint,
+                        ExternalHosts.InferComponentKind(endpoint, technology),
+                        null,
+                        "",
+                        edge.Evidence[^1]
+                    )
+            );
+            needs[id] = new(SharedNameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1])
+            {
+                MayBeOutside = externalHostId is not null,
+                FindsMembers = ComponentClassifier.CanDiscoverClusterMembers(technology),
+                NamesNamespace = endpoint.Host.Contains('.'),
+            };
+        }
+
+        AddEdge(
+            repository,
+            edge with
+            {
+                Targets = [.. needs.Keys],
+                BasePath = endpoints[0].Path,
+            },
+            needs.GetValueOrDefault,
+            isSearchedLocally: false
+        );
+    }
+
+    /// <summary>Reports a name that has no provider or several providers as an unresolved address.</summary>
+    public void ReportUnresolvedName(
+        string caller,
+        SharedName need,
+        string name,
+        NameProvider[] matches,
+        ImmutableArray<Evidence> evidence,
+        bool isSoft
+    )
+    {
+        string[] repositories = [.. matches.Select(p => p.Repository).Distinct()];
+        var candidates =
+            matches.Length > 0 || ProviderIndex.GetLookupKind(need.Kind) != SharedNameKind.Host
+                ? matches
+                : providers.FindHostsWithSameFirstLabel(name);
+        var reason = DescribeUnresolvedName(matches.Length, repositories);
+        var namespaceHint = matches.Length == 0 && candidates.Any() ? ", or a 'namespace' under 'repositories'" : "";
+        graph.AddUnlinkedEndpoint(
+            new(
+                name,
+                reason + "; specify the provider under 'joins' in org.yml" + namespaceHint,
+                caller,
+                [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MaxListedCandidates)],
+                evidence
+            )
+            {
+                Kind =
+                    _externalHosts.GetValueOrDefault(need.NodeId)?.Kind is { } kind && kind != ComponentKind.ThirdParty
+                        ? kind
+                        : null,
+                IsSoft = isSoft,
+            }
+        );
+    }
+
+    private static string DescribeUnresolvedName(int providerCount, string[] repositories)
+    {
+        if (providerCount == 0)
+        {
+            return "no repository provides it";
+        }
+
+        if (repositories is [var only])
+        {
+            return $"it is ambiguous: {providerCount} components of '{only}' have this name";
+        }
+
+        var remainder = repositories.Length > MaxListedCandidates ? $" and {repositories.Length - MaxListedCandidates} more" : "";
+        return $"it is ambiguous: {string.Join(", ", repositories.Take(MaxListedCandidates))}{remainder} provide it";
+    }
+
+    /// <summary>Resolves the host targets of an edge and adds the result to the graph.</summary>
+    /// <param name="repository">The repository in which the caller runs.</param>
+    /// <param name="edge">The edge to add.</param>
+    /// <param name="findRequiredName">Returns the required name for a target id, or null for a component of the repository.</param>
+    /// <param name="isSearchedLocally">True if the repository's own names were already searched.</param>
+    private void AddEdge(string repository, Dependency edge, Func<string, SharedName?> findRequiredName, bool isSearchedLocally)
+    {
+        var (targets, joined, findsMembers) = (new List<string>(), new List<NameProvider>(), edge.Targets.Length > 1);
+        foreach (var target in edge.Targets)
+        {
+            if (findRequiredName(target) is not { } need)
+            {
+                targets.Add(target);
+            }
+            else if (ResolveProviderId(repository, need, edge, isSearchedLocally, joined, MaxAliasDepth) is { } id)
+            {
+                targets.Add(id);
+                findsMembers |= need.FindsMembers;
+            }
+        }
+
+        if (targets.Count == 0)
+        {
+            return;
+        }
+
+        var cluster =
+            findsMembers && joined.Count == targets.Count && joined.Select(p => p.Name.Cluster).Distinct().ToArray() is [{ } one]
+                ? one
+                : null;
+        ImmutableArray<string> ids = cluster is null ? [.. targets.Distinct()] : [cluster];
+        var providedAccess = joined is [{ Name.Serves: { } serves }] ? serves : edge.Reaches;
+        var call = edge with
+        {
+            Targets = ids,
+            Needed = Math.Min(edge.Needed, ids.Length),
+            Reaches = providedAccess,
+            Evidence = joined.Count == 0 ? edge.Evidence : [.. edge.Evidence, .. joined[0].Evidence],
+            BasePath = null,
+            Route = null,
+        };
+        var servedParts = joined.Count > 0 && ids is [var only] ? _parts[only] : [];
+        var groups =
+            servedParts.Any() && edge.Route is { } route
+                ? _routes.GetOrAdd(ids[0], _ => new([.. servedParts], part => part.Routes)).FindMatchingGroups(route)
+                : [];
+        foreach (var need in groups.IsEmpty ? [call] : groups.Select(group => call with { Targets = [group.PartId] }))
+        {
+            graph.AddDependency(need);
+        }
+
+        foreach (var proxyRoute in servedParts.Where(part => part.Routes.IsEmpty && call.Strength != DependencyStrength.Soft))
+        {
+            graph.AddDependency(
+                ProxiedCalls.CreateEdgeToProxyRoute(proxyRoute, call, graph.FindComponent(proxyRoute.NodeId)!.Name)
+            );
+        }
+    }
+
+    /// <summary>Returns the id of the component that provides a name, or null if the name is unresolved.</summary>
+    private string? ResolveProviderId(
+        string repository,
+        SharedName need,
+        Dependency edge,
+        bool isSearchedLocally,
+        List<NameProvider> joined,
+        int remainingAliasDepth
+    )
+    {
+        var name = need.NamesNamespace ? need.Name : providers.ApplyRepositoryNamespace(repository, need.Kind, need.Name);
+        var path = edge.BasePath?.TrimEnd('/') + edge.Route?.Split(' ', 2)[^1];
+        var isRoutedInternally = false;
+        var found = providers.FindProviders(repository, need.Kind, name, all =>
+        {
+            var others = FilterByRepository(all, repository, isSearchedLocally && need.MayBeOutside);
+            isRoutedInternally |= Array.Exists(others, p => p.Name.Kind == SharedNameKind.Route);
+            return FilterByPath(others, path, isFullPath: edge.Route is not null);
+        });
+        if (found is [{ Name.NodeId: var alias } aliasProvider] && CrossRepositoryNames.IsHostId(alias))
+        {
+            if (remainingAliasDepth > 0 && _requiredHosts.TryGetValue((aliasProvider.Repository, alias), out var further))
+            {
+                return ResolveProviderId(
+                    aliasProvider.Repository,
+                    further,
+                    edge,
+                    isSearchedLocally: true,
+                    joined,
+                    remainingAliasDepth - 1
+                );
+            }
+
+            found = [];
+        }
+
+        var isExternal = found.Length == 0 && need.MayBeOutside && !isRoutedInternally && !providers.IsInCluster(name);
+        var caller = graph.FindComponent(edge.From)?.PartOf ?? edge.From;
+        if (_countedCalls.Add((caller, name)) && (!isSearchedLocally || !need.MayBeOutside || (found.Length != 1 && !isExternal)))
+        {
+            graph.CountEndpoint(resolved: found.Length == 1 || isExternal);
+        }
+
+        if (found is [var provider])
+        {
+            joined.Add(provider);
+            return provider.Name.NodeId;
+        }
+
+        if (!isExternal)
+        {
+            ReportUnresolvedName(
+                edge.From,
+                need,
+                name,
+                found,
+                edge.Evidence,
+                edge.Strength == DependencyStrength.Soft || edge.Phase == UsagePhases.Startup
+            );
+            return null;
+        }
+
+        if (graph.FindComponent(need.NodeId) is null)
+        {
+            graph.AddComponent(_externalHosts[need.NodeId]);
+        }
+
+        return need.NodeId;
+    }
+
+    /// <summary>
+    /// Returns the repository's own providers if it has any, or all providers otherwise. With <paramref name="excludeOwn"/>,
+    /// excludes its own providers instead, because its scan already rejected them.
+    /// </summary>
+    private static NameProvider[] FilterByRepository(NameProvider[] all, string repository, bool excludeOwn)
+    {
+        var ownProviders = Array.FindAll(all, p => p.Repository == repository);
+        if (ownProviders.Length == 0)
+        {
+            return all;
+        }
+
+        return excludeOwn ? Array.FindAll(all, p => p.Repository != repository) : ownProviders;
+    }
+
+    /// <summary>
+    /// Returns the routes with the longest prefix that matches a path. Returns all routes if the path is unknown, and the routes
+    /// under it if only its start is known.
+    /// </summary>
+    private static NameProvider[] FilterByPath(NameProvider[] all, string path, bool isFullPath)
+    {
+        if (path.Length == 0 || Array.Exists(all, p => p.Name.Kind != SharedNameKind.Route))
+        {
+            return all;
+        }
+
+        var matching = Array.FindAll(all, p => RequestPath.FromPattern(p.Name.Path).Covers(RequestPath.FromPattern(path)));
+        var longest = matching.Select(p => RequestPath.FromPattern(p.Name.Path).Prefix.Length).DefaultIfEmpty().Max();
+        if (matching.Length > 0)
+        {
+            return Array.FindAll(matching, p => RequestPath.FromPattern(p.Name.Path).Prefix.Length == longest);
+        }
+
+        return isFullPath
+            ? []
+            : Array.FindAll(all, p => RequestPath.FromPattern(path).Covers(RequestPath.FromPattern(p.Name.Path)));
+    }
+}

@@ -1,0 +1,308 @@
+namespace Spof.Linking;
+
+/// <summary>Builds the single graph of a merged system.</summary>
+internal sealed class MergedGraphBuilder
+{
+    private readonly IReadOnlyList<RepositoryFragment> _fragments;
+    private readonly (string Repository, DeploymentTarget Target)[] _targets;
+    private readonly ProviderIndex _providers;
+    private readonly TargetGraph _graph;
+    private readonly CrossRepositoryCodeLinker _code;
+    private readonly CrossRepositoryHostLinker _hosts;
+    private readonly CrossRepositoryAutoscalers _scales;
+
+    /// <summary>
+    /// Maps each program that another repository runs, and its route groups, to the id of the hosting workload.
+    /// </summary>
+    private readonly Dictionary<string, string> _hostingWorkloadById = new(StringComparer.Ordinal);
+
+    /// <summary>Creates a builder with an empty graph.</summary>
+    /// <param name="fragments">The fragments, ordered by repository name. At least one must have a target.</param>
+    /// <param name="providers">The index of the names that the repositories provide.</param>
+    /// <param name="scales">The autoscalers that target workloads of other repositories.</param>
+    public MergedGraphBuilder(
+        IReadOnlyList<RepositoryFragment> fragments,
+        ProviderIndex providers,
+        CrossRepositoryAutoscalers scales
+    )
+    {
+        (_fragments, _providers, _scales) = (fragments, providers, scales);
+        _targets = [.. fragments.SelectMany(f => f.Body.System.Targets, (f, t) => (f.Head.Repository, t))];
+        _graph = new(
+            new()
+            {
+                Id = FragmentMerge.MergedTargetId,
+                Name = FragmentMerge.MergedTargetId,
+                Kind = _targets
+                    .CountBy(t => t.Target.EffectivePlatform)
+                    .OrderBy(k => k.Key == TargetKind.Code)
+                    .ThenByDescending(k => k.Value)
+                    .ThenBy(k => k.Key)
+                    .First()
+                    .Key,
+                Unknowns = [.. _targets.SelectMany(t => t.Target.Unknowns)],
+            }
+        );
+        _code = new(providers, fragments);
+        _hosts = new(_graph, providers, fragments);
+    }
+
+    /// <summary>Adds the components and edges of all fragments and returns the merged target.</summary>
+    /// <param name="analyzedRepositories">The names of the repositories whose entry points are analyzed, or null for all.</param>
+    public DeploymentTarget Build(IReadOnlySet<string>? analyzedRepositories)
+    {
+        AddComponents();
+        foreach (var (repository, target) in _targets)
+        {
+            AddEdges(repository, target);
+        }
+
+        _code.AddEdges(_graph, _hosts);
+        AddCatalogEdges();
+        AddIngressControllerEdges();
+        var entryPoints = GetEntryPoints(analyzedRepositories);
+        var reached = new ComponentReachability(_graph).GetReachableIds(entryPoints.Select(e => e.ComponentId));
+        var messages = _fragments
+            .SelectMany(f => f.Body.Hosts)
+            .DistinctBy(h => h.NodeId)
+            .ToDictionary(h => h.NodeId, h => h.Messages, StringComparer.Ordinal);
+        var brokers = _graph
+            .Dependencies.SelectMany(
+                d =>
+                    d.Targets.Select(_graph.FindComponent)
+                        .Where(c => c is { Kind: ComponentKind.Broker } or { StoreBehind: ComponentKind.Broker }),
+                (d, broker) => (Client: GetProgramId(d.From), Broker: broker!.LivesOn ?? broker.Id)
+            )
+            .ToLookup(b => b.Client, b => b.Broker, StringComparer.Ordinal);
+        EventEdges.AddEventEdges(
+            _graph,
+            entryPoints,
+            c => messages.GetValueOrDefault(c.Id, []),
+            (one, other) =>
+                _graph.FindComponent(one)!.Repository == _graph.FindComponent(other)!.Repository
+                || !brokers.Contains(one)
+                || !brokers.Contains(other)
+                || brokers[one].Intersect(brokers[other]).Any()
+        );
+        return _graph.ToTarget(
+            TargetRole.Judged,
+            entryPoints,
+            [
+                .. _targets
+                    .Where(t => analyzedRepositories?.Contains(t.Repository) != false)
+                    .SelectMany(t => t.Target.Unreached)
+                    .Where(id => !reached.Contains(id) && !_hostingWorkloadById.ContainsKey(id)),
+            ]
+        );
+    }
+
+    private string GetProgramId(string id) => _graph.FindComponent(id)?.PartOf ?? id;
+
+    private void AddComponents()
+    {
+        var checks = _fragments
+            .SelectMany(f => f.Body.Checks)
+            .DistinctBy(c => c.NodeId)
+            .ToDictionary(c => c.NodeId, c => c.Checks, StringComparer.Ordinal);
+        var movedTo = FindMovedComponents().ToLookup(c => _hostingWorkloadById[c.Id], StringComparer.Ordinal);
+        foreach (var (_, target) in _targets)
+        {
+            foreach (
+                var component in GetOwnComponents(target)
+                    .Where(c => !_hostingWorkloadById.ContainsKey(c.Id) && _graph.FindComponent(c.Id) is null)
+            )
+            {
+                var merged = AddMovedCode(component, movedTo[component.Id]) with
+                {
+                    Checks = checks.GetValueOrDefault(component.Id, component.Checks),
+                    ServedBy = component.ServedBy is { } proxy ? _hostingWorkloadById.GetValueOrDefault(proxy, proxy) : null,
+                };
+                _graph.AddComponent(_code.WithPrograms(_scales.Apply(merged)));
+            }
+
+            foreach (var domain in target.Domains)
+            {
+                _graph.AddDomain(domain);
+            }
+        }
+    }
+
+    /// <summary>Returns the components that are not external hosts. A program comes before its parts.</summary>
+    private static IEnumerable<Component> GetOwnComponents(DeploymentTarget target) =>
+        target.Components.Where(c => !CrossRepositoryNames.IsHostId(c.Id)).OrderBy(c => c.PartOf is not null);
+
+    /// <summary>Records and returns the programs that another repository runs, and their groups of routes.</summary>
+    private List<Component> FindMovedComponents()
+    {
+        var moved = new List<Component>();
+        foreach (var component in _targets.SelectMany(t => GetOwnComponents(t.Target)))
+        {
+            var runner = component.PartOf is { } program
+                ? _hostingWorkloadById.GetValueOrDefault(program)
+                : _code.FindHostingWorkloadId(component);
+            if (runner is not null)
+            {
+                _hostingWorkloadById[component.Id] = runner;
+                moved.Add(component);
+            }
+        }
+
+        return moved;
+    }
+
+    /// <summary>
+    /// Returns a workload with the routes and in-process state of the other repositories' programs that it runs.
+    /// </summary>
+    private static Component AddMovedCode(Component workload, IEnumerable<Component> moved) =>
+        workload with
+        {
+            Routes = [.. workload.Routes.Union(moved.SelectMany(c => c.Routes))],
+            ScaleOutBlockers = [.. workload.ScaleOutBlockers.Union(moved.SelectMany(c => c.ScaleOutBlockers))],
+        };
+
+    private void AddEdges(string repository, DeploymentTarget target)
+    {
+        foreach (
+            var edge in target.Dependencies.Where(d => !_hostingWorkloadById.ContainsKey(d.From) && !_code.IsSupersededByCode(d))
+        )
+        {
+            _hosts.AddEdge(
+                repository,
+                edge.Targets.Any(_hostingWorkloadById.ContainsKey)
+                    ? edge with
+                    {
+                        Targets = [.. edge.Targets.Select(t => _hostingWorkloadById.GetValueOrDefault(t, t))],
+                    }
+                    : edge
+            );
+        }
+
+        // A program's unresolved addresses are dropped if another repository runs it, because they are resolved again there.
+        var unlinkedByIsKept = target.Unlinked.ToLookup(u =>
+            u.IsProject
+                ? _code.FindHostingWorkloadId($"{repository}/{u.From}") is null
+                : !_hostingWorkloadById.ContainsKey(u.From)
+        );
+        _graph.AddEndpointCounts(
+            target.Coverage with
+            {
+                Endpoints = Math.Max(
+                    target.Coverage.EndpointsResolved,
+                    target.Coverage.Endpoints - unlinkedByIsKept[false].Count(u => !u.IsProject)
+                ),
+            }
+        );
+        foreach (var call in unlinkedByIsKept[true])
+        {
+            _graph.AddUnlinkedEndpoint(call);
+        }
+    }
+
+    /// <summary>
+    /// Links routes to ingress controllers. A class without a provider is assumed to be served by the platform.
+    /// </summary>
+    private void AddIngressControllerEdges()
+    {
+        foreach (var (repository, need) in GetRequiredNames(SharedNameKind.IngressClass))
+        {
+            var found = _providers.FindProviders(repository, need.Kind, need.Name, all => all);
+            if (found is [var controller])
+            {
+                _graph.AddDependency(
+                    new()
+                    {
+                        From = need.NodeId,
+                        Targets = [controller.Name.NodeId],
+                        Strength = DependencyStrength.Hard,
+                        Evidence = [need.At, .. controller.Evidence],
+                    }
+                );
+            }
+            else if (found.Length > 1)
+            {
+                _graph.CountEndpoint(resolved: false);
+                _hosts.ReportUnresolvedName(
+                    need.NodeId,
+                    need,
+                    need.Name.Length > 0 ? need.Name : "the default IngressClass",
+                    found,
+                    [need.At],
+                    isSoft: false
+                );
+            }
+        }
+    }
+
+    private IEnumerable<(string Repository, SharedName Need)> GetRequiredNames(SharedNameKind kind) =>
+        _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == kind), (f, n) => (f.Head.Repository, n));
+
+    /// <summary>Adds an edge of unknown strength for each catalog dependency that no address already shows.</summary>
+    private void AddCatalogEdges()
+    {
+        var called = new Lazy<HashSet<(string, string)>>(() =>
+            [.. _graph.Dependencies.SelectMany(d => d.Targets, (d, to) => (GetProgramId(d.From), GetProgramId(to)))]
+        );
+        foreach (var (repository, need) in GetRequiredNames(SharedNameKind.Api))
+        {
+            var from = _hostingWorkloadById.GetValueOrDefault(need.NodeId, need.NodeId);
+            var found = _providers.FindProviders(repository, need.Kind, need.Name, all => all);
+            _graph.CountEndpoint(resolved: found.Length == 1);
+            if (found is not [var provider])
+            {
+                _hosts.ReportUnresolvedName(from, need, need.Name, found, [need.At], isSoft: found.Length == 0);
+            }
+            else if (
+                _hostingWorkloadById.GetValueOrDefault(provider.Name.NodeId, provider.Name.NodeId) is var to
+                && called.Value.Add((GetProgramId(from), GetProgramId(to)))
+            )
+            {
+                _graph.AddDependency(
+                    new()
+                    {
+                        From = from,
+                        Targets = [to],
+                        Strength = DependencyStrength.Unknown,
+                        Evidence = [need.At, .. provider.Evidence],
+                        Unknowns =
+                        [
+                            new(
+                                UnknownFact.StrengthSubject,
+                                $"the catalog lists '{need.Name}' as a dependency, but no address refers to it",
+                                need.At.At
+                            ),
+                        ],
+                    }
+                );
+            }
+        }
+    }
+
+    /// <summary>Returns the entry points, without inferred roots that another repository's entry point reaches.</summary>
+    private ImmutableArray<EntryPoint> GetEntryPoints(IReadOnlySet<string>? analyzedRepositories)
+    {
+        var called = _graph
+            .Dependencies.SelectMany(d =>
+                d.Targets.Where(to => _graph.FindComponent(to)?.Repository != _graph.FindComponent(d.From)?.Repository)
+            )
+            .Select(GetProgramId)
+            .ToHashSet(StringComparer.Ordinal);
+        var byIsCalledRoot = _targets
+            .Where(t => analyzedRepositories?.Contains(t.Repository) != false)
+            .SelectMany(t => t.Target.EntryPoints)
+            .Where(e =>
+                !CrossRepositoryNames.IsHostId(e.ComponentId)
+                && !(e.Kind == EntryPointKind.Root && _hostingWorkloadById.ContainsKey(e.ComponentId))
+            )
+            .Select(e => e with { ComponentId = _hostingWorkloadById.GetValueOrDefault(e.ComponentId, e.ComponentId) })
+            .ToLookup(e => e.Kind == EntryPointKind.Root && called.Contains(GetProgramId(e.ComponentId)));
+        var reached = new ComponentReachability(_graph).GetReachableIds(byIsCalledRoot[false].Select(e => e.ComponentId));
+        return
+        [
+            .. byIsCalledRoot[false]
+                .Concat(byIsCalledRoot[true].Where(e => !reached.Contains(GetProgramId(e.ComponentId))))
+                .DistinctBy(e => e.Id)
+                .OrderBy(e => e.Tier)
+                .ThenBy(e => e.Id, StringComparer.Ordinal),
+        ];
+    }
+}

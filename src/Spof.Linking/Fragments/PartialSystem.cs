@@ -1,0 +1,281 @@
+using Spof.Text;
+
+namespace Spof.Linking;
+
+/// <summary>Represents a repository that was linked as one part of a larger system.</summary>
+public sealed class PartialSystem
+{
+    private readonly (DeploymentTarget Target, CrossRepositoryNames Ends)[] _analyzedTargets;
+    private readonly string? _environment;
+
+    internal PartialSystem(SystemModel system, CrossRepositoryNames[] ends, string? environment) =>
+        (System, _analyzedTargets, _environment) = (system, [.. system.AnalyzedTargets.Zip(ends)], environment);
+
+    /// <summary>
+    /// The repository's model, with unqualified ids and a placeholder for each host expected in another repository.
+    /// </summary>
+    public SystemModel System { get; }
+
+    /// <summary>Creates the repository's fragment. Source locations get the repository name later, when it is stored.</summary>
+    /// <param name="head">The identity of the repository.</param>
+    /// <param name="findings">The findings from the analysis of <see cref="System"/>.</param>
+    /// <param name="findingsWithAcceptances">The same findings with their risk acceptances applied.</param>
+    /// <param name="settings">The settings from <c>spof.yml</c>.</param>
+    /// <param name="catalog">The Backstage entities that the repository declares.</param>
+    /// <param name="getCodeOwner">Returns the owner of a path according to CODEOWNERS, or null if it has none.</param>
+    public RepositoryFragment ToFragment(
+        FragmentHeader head,
+        IEnumerable<Finding> findings,
+        IEnumerable<Finding> findingsWithAcceptances,
+        SpofSettings settings,
+        IReadOnlyList<BackstageEntity> catalog,
+        Func<string, string?> getCodeOwner
+    )
+    {
+        var name = head.Repository;
+        var codeIds = new FragmentIdQualifier(name, name, hasOwnHosts: false);
+        var ids = _analyzedTargets.ToDictionary(
+            t => t.Target.Id,
+            t => new FragmentIdQualifier(
+                name,
+                _analyzedTargets.Length == 1 ? name : $"{name}/{t.Target.Id}",
+                t.Target.EffectivePlatform != TargetKind.Kubernetes
+            )
+        );
+        var entities = new BackstageEntityMap(catalog, [.. _analyzedTargets.Select(t => t.Target)], System.Projects);
+        var shared = GetSharedProjects()
+            .Select(p => (Project: p, Code: CreateSharedCode(p, codeIds)))
+            .Where(s => s.Project.Kind != ProjectKind.Library || !s.Code.Calls.IsEmpty || !s.Code.Packages.IsEmpty)
+            .ToArray();
+        var provides = SortDistinct(
+            CollectFromTargets(
+                    (t, ends, id) => ends.ProvidedNames.Concat(entities.GetApiNames(t, e => e.Provides)).Select(id.Qualify)
+                )
+                .Concat(
+                    shared.SelectMany(s =>
+                        GetProvidedNames(
+                            s.Project,
+                            name,
+                            shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1,
+                            s.Code.ProjectId
+                        )
+                    )
+                )
+                .Concat(System.Gaps.Where(IsAutoscalerForOtherRepository).Select(g => codeIds.Qualify(g.ProvidedScale!)))
+        );
+        var needs = SortDistinct(
+            CollectFromTargets(
+                    (t, ends, id) => ends.RequiredNames.Concat(entities.GetApiNames(t, e => e.Needs)).Select(id.Qualify)
+                )
+                .Concat(shared.SelectMany(s => GetRequiredNames(s.Project, s.Code)))
+        );
+        return new(
+            head with
+            {
+                Provides = ToBareNames(provides),
+                Needs = ToBareNames(needs),
+            },
+            new()
+            {
+                Provides = provides,
+                Needs = needs,
+                System = System with
+                {
+                    Targets = CollectFromTargets<DeploymentTarget>((t, _, id) => [id.Qualify(t)]),
+                    Repositories =
+                    [
+                        FileOwners.AssignOwners(new(name) { Commit = head.Commit }, System, path =>
+                            settings.Owner ?? entities.FindOwner(path) ?? getCodeOwner(path)
+                        ),
+                    ],
+                    Variants = [],
+                    Suppressions = [],
+                    Gaps = [.. System.Gaps.Select(MarkIfResolvableByMerge), .. entities.Gaps],
+                    Inputs = [.. System.Inputs.Select(i => i with { Path = codeIds.QualifyPath(i.Path) })],
+                    Projects = [.. System.Projects.Select(codeIds.Qualify)],
+                    CodeFindings =
+                    [
+                        .. System.CodeFindings.Select(f =>
+                            f with
+                            {
+                                NodeId = codeIds.QualifyCodeId(f.NodeId),
+                                ProjectId = codeIds.QualifyCodeId(f.ProjectId),
+                            }
+                        ),
+                    ],
+                },
+                Findings =
+                [
+                    .. findings
+                        .Where(f => f is { TargetRole: TargetRole.Judged, Level: >= FindingLevel.Warning })
+                        .Select(QualifyFinding),
+                ],
+                Risks =
+                [
+                    .. from finding in findingsWithAcceptances
+                    where
+                        finding
+                            is { TargetRole: TargetRole.Judged, Acceptance: not null }
+                                and not { TargetId: null, Stated: not null }
+                    let acceptance = finding.Acceptance!
+                    select new StoredAcceptance(
+                        finding.RuleId,
+                        QualifyFinding(finding).NodeId,
+                        acceptance.Owner,
+                        acceptance.Reason,
+                        acceptance.Until,
+                        acceptance.Ticket,
+                        acceptance.At
+                    ),
+                ],
+                Rules = settings.Rules,
+                Checks = CollectFromTargets(
+                    (t, _, id) =>
+                        t.Components.Where(c => !c.Checks.IsEmpty).Select(c => new FailedChecks(id.QualifyId(c.Id), c.Checks))
+                ),
+                Parts = CollectFromTargets(
+                    (_, ends, id) =>
+                        ends.ServedParts.Select(p => p with { NodeId = id.QualifyId(p.NodeId), PartId = id.QualifyId(p.PartId) })
+                ),
+                Hosts = CollectFromTargets(
+                    (_, ends, id) => ends.CodeHosts.Select(h => h with { NodeId = id.QualifyId(h.NodeId) })
+                ),
+                Code = [.. shared.Select(s => s.Code)],
+            }
+        );
+
+        ImmutableArray<T> CollectFromTargets<T>(
+            Func<DeploymentTarget, CrossRepositoryNames, FragmentIdQualifier, IEnumerable<T>> selector
+        ) => [.. _analyzedTargets.SelectMany(t => selector(t.Target, t.Ends, ids[t.Target.Id]))];
+
+        Finding QualifyFinding(Finding finding) => (finding.TargetId is { } target ? ids[target] : codeIds).Qualify(finding);
+    }
+
+    private static bool IsAutoscalerForOtherRepository(Gap gap) =>
+        gap.ProvidedScale is not null && NonProductFolders.GetPurpose(gap.At.Path) == FolderPurpose.Product;
+
+    private static Gap MarkIfResolvableByMerge(Gap gap) =>
+        IsAutoscalerForOtherRepository(gap)
+            ? gap with
+            {
+                Kind = GapKind.Unread,
+                Reason = gap.Reason + " If another repository declares it, the replica count from that repository is used.",
+            }
+            : gap;
+
+    private static ImmutableArray<SharedNameKey> ToBareNames(IEnumerable<SharedName> names) =>
+        [.. names.Select(n => new SharedNameKey(n.Kind, n.Name)).Distinct()];
+
+    private static ImmutableArray<SharedName> SortDistinct(IEnumerable<SharedName> names) =>
+        [
+            .. names
+                .DistinctBy(n => (n.Kind, n.Name, n.NodeId))
+                .OrderBy(n => n.Kind)
+                .ThenBy(n => n.Name, StringComparer.Ordinal)
+                .ThenBy(n => n.NodeId, StringComparer.Ordinal),
+        ];
+
+    /// <summary>
+    /// Returns the package name of a library, or the image names of a program: its assembly name, its project name and, for the
+    /// only program, the repository name.
+    /// </summary>
+    private static IEnumerable<SharedName> GetProvidedNames(CodeProject project, string repository, bool isOnlyProgram, string id)
+    {
+        var at = new Evidence(EvidenceLayer.Code, new(project.Path, 1), project.AssemblyName);
+        string[] names =
+        [
+            project.AssemblyName,
+            Path.GetFileNameWithoutExtension(project.Path),
+            isOnlyProgram ? repository.Split('/')[^1] : project.AssemblyName,
+        ];
+        return project.Kind == ProjectKind.Library
+            ? [new(SharedNameKind.Package, project.AssemblyName.ToLowerInvariant(), id, at)]
+            : names.Select(name => new SharedName(SharedNameKind.Image, NameNormalizer.Normalize(name), id, at));
+    }
+
+    /// <summary>Returns the hosts and packages that shared code requires regardless of where it runs.</summary>
+    private static IEnumerable<SharedName> GetRequiredNames(CodeProject project, SharedCode code) =>
+        code
+            .Calls.SelectMany(
+                call => call.Endpoints.Where(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host)),
+                (call, e) =>
+                    new SharedName(
+                        SharedNameKind.Host,
+                        CrossRepositoryNames.GetCanonicalPlatformName(e.Host, null) ?? e.Host,
+                        code.ProjectId,
+                        call.Evidence[^1]
+                    )
+            )
+            .Concat(
+                code.Packages.Select(package => new SharedName(
+                    SharedNameKind.Package,
+                    package,
+                    code.ProjectId,
+                    new(EvidenceLayer.Code, new(project.Path, 1), package)
+                ))
+            );
+
+    /// <summary>Returns the production libraries, and the programs that no manifest in this repository deploys.</summary>
+    private IEnumerable<CodeProject> GetSharedProjects()
+    {
+        var deployed = _analyzedTargets
+            .Where(t => t.Target is { StandsInFor: null, IsUnpublished: false })
+            .SelectMany(t => t.Target.Components)
+            .Where(c => c.Evidence.Any(e => e.Layer == EvidenceLayer.Manifest))
+            .SelectMany(c => c.Projects)
+            .ToHashSet();
+        return System
+            .Projects.Where(p =>
+                p.Kind is ProjectKind.Library or ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console
+                && NonProductFolders.GetPurpose(p.Path) == FolderPurpose.Product
+                && !deployed.Contains(p.Id)
+            )
+            .DistinctBy(p => p.Id);
+    }
+
+    private SharedCode CreateSharedCode(CodeProject project, FragmentIdQualifier ids)
+    {
+        var closure = new ProjectReferenceGraph(System.Projects).GetProjectAndReferences(project).ToArray();
+        var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), null, _environment);
+        var needs = new EntryDependencyResolver(project);
+        return new(
+            ids.QualifyCodeId(project.Id),
+            [
+                .. from dependency in closure.SelectMany(p => p.Dependencies).Select(needs.Apply)
+                let address = DaprEdges.IsDaprCall(dependency) ? new() : configuration.SelectConfiguredAddress(dependency.Address)
+                let setting = configuration.FindAddressSetting(address)
+                where dependency is { Phase: not 0, Evidence.IsEmpty: false }
+                select new SharedCodeDependency(
+                    dependency.Name,
+                    GetAddressKey(address),
+                    setting?.Endpoints ?? address.Endpoints,
+                    dependency.Technology,
+                    GetCallStrength(dependency),
+                    dependency.Phase,
+                    [dependency.Evidence[0], .. setting?.Evidence ?? []]
+                ),
+            ],
+            [.. closure.SelectMany(p => p.Packages).Select(id => id.ToLowerInvariant()).Distinct().Order(StringComparer.Ordinal)]
+        );
+    }
+
+    private static string? GetAddressKey(CodeAddress address) =>
+        address switch
+        {
+            { Origin: AddressOrigin.ServiceDiscovery, Endpoints: [var named, ..] } => "services:"
+                + HostPortParser.RemoveEndpointName(named.Host),
+            { Key: { } key } => ConfigurationKey.Normalize(key),
+            _ => null,
+        };
+
+    private static DependencyStrength GetCallStrength(CodeDependency dependency)
+    {
+        if (dependency.Strength == DependencyStrength.Soft)
+        {
+            return DependencyStrength.Soft;
+        }
+
+        var isUnknown = !dependency.AlternativeTo.IsEmpty || dependency.Unknowns.Any(u => u.What == UnknownFact.StrengthSubject);
+        return isUnknown ? DependencyStrength.Unknown : DependencyStrength.Hard;
+    }
+}

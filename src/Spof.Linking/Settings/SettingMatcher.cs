@@ -1,0 +1,120 @@
+namespace Spof.Linking;
+
+/// <summary>Resolves the names in <c>spof.yml</c> settings to nodes, and tracks which settings matched anything.</summary>
+internal sealed class SettingMatcher
+{
+    private readonly HashSet<(SourcePosition At, string Text)> _matched = [];
+    private readonly List<(SourcePosition By, NamedNode Node)> _ignored = [];
+
+    /// <summary>
+    /// Returns the ids of the nodes that a name selects: one by id, alias, name or unique suffix, or several by '*'.
+    /// </summary>
+    /// <param name="target">The id of the target, used in error messages.</param>
+    /// <param name="nodes">The nodes of the target.</param>
+    /// <param name="at">The location of the setting.</param>
+    /// <param name="text">The name or pattern in the setting.</param>
+    /// <exception cref="SettingsException">The text is not a pattern and matches several nodes.</exception>
+    public ImmutableArray<string> ResolveNodeIds(
+        string target,
+        IReadOnlyCollection<NamedNode> nodes,
+        SourcePosition at,
+        string text
+    )
+    {
+        var ids = FindMatchingIds(nodes, text);
+        if (ids.Length > 1 && !IdPattern.IsPattern(text))
+        {
+            throw CreateAmbiguousMatchException(target, at, text, ids);
+        }
+
+        if (ids.Length > 0)
+        {
+            MarkMatched(at, text);
+        }
+
+        return ids;
+    }
+
+    /// <summary>Returns the ids of the nodes that match a '*' pattern, or that <see cref="NodeNameResolver.Find"/> finds.</summary>
+    public static ImmutableArray<string> FindMatchingIds(IReadOnlyCollection<NamedNode> nodes, string text) =>
+        IdPattern.IsPattern(text)
+            ? [.. nodes.Where(n => n.Aliases.Prepend(n.Id).Any(id => IdPattern.Matches(text, id))).Select(n => n.Id)]
+            : NodeNameResolver.Find(nodes, text);
+
+    public static SettingsException CreateAmbiguousMatchException(
+        string target,
+        SourcePosition at,
+        string text,
+        IEnumerable<string> ids
+    ) => new(at, $"'{text}' matches several components of {target}: {string.Join(", ", ids)}; specify one by its id");
+
+    public void MarkMatched(SourcePosition at, string text) => _matched.Add((at, text));
+
+    /// <summary>Records the components that the user excludes, to explain why other settings about them match nothing.</summary>
+    public void RecordIgnored(SourcePosition by, IEnumerable<Component> components) =>
+        _ignored.AddRange(components.Select(c => (by, NamedNode.FromComponent(c))));
+
+    /// <summary>Returns a remark, with suggestions, for each setting that matches nothing in any target.</summary>
+    public IEnumerable<SettingRemark> GetUnmatchedSettingRemarks(SpofSettings settings, IEnumerable<DeploymentTarget> targets)
+    {
+        var all = targets.ToArray();
+        NamedNode[] nodes =
+        [
+            .. all.SelectMany(t => t.Components).Select(NamedNode.FromComponent),
+            .. all.SelectMany(t => t.EntryPoints).Select(GetExposingNode),
+        ];
+        NamedNode[] domains = [.. all.SelectMany(t => t.Domains).Select(NamedNode.FromDomain)];
+        foreach (var entry in settings.EntryPoints.Where(e => !IsMatched(e.At, e.Name)))
+        {
+            var remark = IsMatched(entry.At, entry.Node)
+                ? new SettingRemark(entry.At, $"'entryPoints' {entry.Name}: '{entry.Node}' has no path '{entry.Path}'")
+                : CreateNoMatchRemark(entry.At, $"'entryPoints' {entry.Name}: '{entry.Node}'", entry.Node);
+            yield return remark with
+            {
+                EntryPoint = entry.Name,
+            };
+        }
+
+        foreach (var node in settings.Nodes.Where(n => !IsMatched(n.At, n.NodePattern)))
+        {
+            yield return CreateNoMatchRemark(node.At, $"'nodes' match '{node.NodePattern}'", node.NodePattern);
+        }
+
+        foreach (var link in settings.Links)
+        {
+            var missing = new[] { link.From, link.To }.FirstOrDefault(end => !IsMatched(link.At, end));
+            if (missing is not null)
+            {
+                yield return CreateNoMatchRemark(
+                    link.At,
+                    $"'links' {(missing == link.From ? "from" : "to")} '{missing}'",
+                    missing
+                );
+            }
+        }
+
+        SettingRemark CreateNoMatchRemark(SourcePosition at, string statement, string text)
+        {
+            var ignored = _ignored.FirstOrDefault(i => !FindMatchingIds([i.Node], text).IsEmpty);
+            if (ignored.Node is not null)
+            {
+                return new SettingRemark(at, statement + $" matches only a component that 'ignore' excludes ({ignored.By})");
+            }
+
+            var problem = !FindMatchingIds(domains, text).IsEmpty
+                ? " is a failure domain; name a component here, and use 'domains' to place it"
+                : " matches nothing" + NodeNameResolver.FormatSuggestion(nodes, text);
+            return new SettingRemark(at, statement + problem);
+        }
+    }
+
+    /// <summary>Returns the object that exposes an entry point, such as an Ingress. It may not be a component.</summary>
+    public static NamedNode GetExposingNode(EntryPoint entry)
+    {
+        var hash = entry.Id.IndexOf('#', StringComparison.Ordinal);
+        var id = hash < 0 ? entry.Id : entry.Id[..hash];
+        return new NamedNode(id, id[(id.LastIndexOfAny(['/', ':']) + 1)..], []);
+    }
+
+    private bool IsMatched(SourcePosition at, string text) => _matched.Contains((at, text));
+}

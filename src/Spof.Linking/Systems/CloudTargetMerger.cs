@@ -1,0 +1,102 @@
+namespace Spof.Linking;
+
+/// <summary>Merges each cloud infrastructure target into the targets that refer to it or run in its cluster.</summary>
+internal static class CloudTargetMerger
+{
+    public static ImmutableArray<TargetDeclaration> MergeCloudTargets(ImmutableArray<TargetDeclaration> all)
+    {
+        var targets = all.ToList();
+        foreach (var cloud in all.Where(t => t is { IsCloud: true, IsVariant: false }).OrderBy(HasContainers))
+        {
+            var cloudTarget = targets.Find(t => t.Id == cloud.Id)!;
+            var others = targets.FindAll(t =>
+                t.Id != cloudTarget.Id
+                && t is { IsVariant: false, OtherEnvironment: null, Workloads.IsEmpty: false }
+                && GetPurpose(t) == GetPurpose(cloudTarget)
+            );
+            var dependents = others.FindAll(t =>
+                IsUsingCloudTarget(t, cloudTarget)
+                && !t.Workloads.IntersectBy(cloudTarget.Workloads.Select(w => w.Id), w => w.Id).Any()
+            );
+            dependents.ForEach(user => targets[targets.IndexOf(user)] = Merge(user, cloudTarget));
+            targets.RemoveAll(t => dependents.Count > 0 && t.Id == cloudTarget.Id);
+        }
+
+        return [.. targets];
+    }
+
+    private static bool HasContainers(TargetDeclaration target) => target.Workloads.Any(w => !w.Containers.IsEmpty);
+
+    private static bool IsCluster(WorkloadDeclaration workload) =>
+        workload is { Kind: ComponentKind.Node, Technology: "Kubernetes" };
+
+    private static FolderPurpose GetPurpose(TargetDeclaration target) =>
+        NonProductFolders.GetPurpose(target.RenderedFrom.FirstOrDefault(target.Workloads[0].At.At.Path)) is var purpose
+        && purpose == FolderPurpose.Tool
+            ? FolderPurpose.Product
+            : purpose;
+
+    /// <summary>
+    /// Returns true if a target uses a cloud target. A cloud target that has only stores is assumed to serve the Kubernetes
+    /// targets, and the targets of the same format that have unresolved addresses.
+    /// </summary>
+    private static bool IsUsingCloudTarget(TargetDeclaration user, TargetDeclaration cloud)
+    {
+        if (
+            user.IsCloud
+                ? user.Kind == cloud.Kind
+                    && GetPurpose(user) == FolderPurpose.Product
+                    && HasContainers(user)
+                    && !HasContainers(cloud)
+                    && HasUnresolvedAddresses(user)
+                : user.Kind == TargetKind.Kubernetes && (cloud.Workloads.Any(IsCluster) || !HasContainers(cloud))
+        )
+        {
+            return true;
+        }
+
+        var names = cloud
+            .Names.SelectMany(n => n.OtherNames)
+            .Where(name => name.Contains('.'))
+            .ToLookup(name => name.Split('.')[0], StringComparer.OrdinalIgnoreCase);
+        return GetEnvironmentVariables(user)
+            .SelectMany(s => s.Endpoints)
+            .Any(e =>
+                names[e.Host.Split('.')[0]]
+                    .Any(name => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(name, e.Host))
+            );
+    }
+
+    private static bool HasUnresolvedAddresses(TargetDeclaration target) =>
+        GetEnvironmentVariables(target).Any(s => s.UnknownReason is not null && EnvironmentEdges.IsAddressKey(s.Key));
+
+    private static IEnumerable<Setting> GetEnvironmentVariables(TargetDeclaration target) =>
+        target.Workloads.SelectMany(w => w.Containers).SelectMany(c => c.Environment);
+
+    private static TargetDeclaration Merge(TargetDeclaration user, TargetDeclaration cloud)
+    {
+        var clusters = cloud.Workloads.Where(IsCluster).ToList();
+        return user with
+        {
+            Workloads =
+            [
+                .. user.Workloads.Select(w =>
+                    w.Cloud is null && user.Kind == TargetKind.Kubernetes && clusters.Count > 0
+                        ? w with
+                        {
+                            MachineGroupIds = w.MachineGroupIds.AddRange(clusters.Select(c => c.Id)),
+                            EgressGatewayIds = w.EgressGatewayIds.AddRange(clusters.SelectMany(c => c.EgressGatewayIds)),
+                        }
+                        : w
+                ),
+                .. cloud.Workloads,
+            ],
+            Names = [.. user.Names, .. cloud.Names],
+            Routes = [.. user.Routes, .. cloud.Routes],
+            CustomDomains = [.. user.CustomDomains, .. cloud.CustomDomains],
+            Exposures = [.. user.Exposures, .. cloud.Exposures],
+            AllowedTraffic = [.. user.AllowedTraffic, .. cloud.AllowedTraffic],
+            Unknowns = [.. user.Unknowns, .. cloud.Unknowns],
+        };
+    }
+}

@@ -1,0 +1,221 @@
+namespace Spof.Linking;
+
+/// <summary>Describes a target as one way to deploy a system: which projects it runs and how close it is to production.</summary>
+internal sealed class DeploymentCandidate
+{
+    private static readonly string[] TestVariantWords = ["test", "tests", "e2e", "ci"];
+
+    private readonly string _baseTargetId;
+    private readonly HashSet<string> _serviceNames;
+    private readonly HashSet<(string Project, int? Least)> _instances;
+    private readonly bool _isTaggedForOtherEnvironment;
+    private readonly (FolderPurpose Purpose, bool RunsNoService, bool IsLocal, int Standing, int Distance, bool IsVariant) _rank;
+
+    /// <summary>Classifies and ranks a target.</summary>
+    /// <param name="target">A target that has at least one workload.</param>
+    /// <param name="matcher">Finds the project that runs in each container.</param>
+    /// <param name="environment">The name of the environment being analyzed.</param>
+    public DeploymentCandidate(TargetDeclaration target, ProjectMatcher matcher, string environment)
+    {
+        var containers = target
+            .Workloads.SelectMany(
+                w => w.Containers.Where(c => !c.IsInitContainer),
+                (w, c) => (w.Name, w.Instances, Container: c, matcher.Match(w, c)?.Project)
+            )
+            .ToArray();
+        Target = target;
+        Projects = [.. containers.Select(c => c.Project).OfType<CodeProject>().DistinctBy(p => p.Path)];
+        _instances = [.. containers.Where(c => c.Project is not null).Select(c => (c.Project!.Path, c.Instances.Min))];
+        _serviceNames =
+        [
+            .. containers
+                .Where(c => c.Project is not null || c.Container.Build is not null || !IsOffTheShelf(c.Container.Image))
+                .Select(c => c.Name),
+        ];
+        IsMostlyOffTheShelf =
+            Projects.IsEmpty
+            && containers.All(c => c.Container.Build is null)
+            && _serviceNames.Count * 2 < target.Workloads.Length;
+
+        _baseTargetId = target.Id.Split('@')[0];
+        var variant = target.Id[_baseTargetId.Length..].TrimStart('@');
+        var folders = target.Workloads[0].At.At.Path.Split('/')[..^1];
+        var distance = folders.Append(variant).Any(IsRequestedEnvironment)
+            ? -1
+            : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.GetRank(n)));
+        var locationPurpose = GetPurposeFromLocation();
+
+        // Production deployment files are often stored among the build scripts.
+        Purpose =
+            locationPurpose == FolderPurpose.Tool && (HasProductionProjects || (!IsLocal && HasCustomServices))
+                ? FolderPurpose.Product
+                : locationPurpose;
+
+        // An AppHost that names a publisher ranks ahead of a Compose project. Any other AppHost ranks behind it.
+        _rank = (
+            Purpose,
+            !HasCustomServices,
+            IsLocal,
+            target switch
+            {
+                { Kind: not TargetKind.Aspire } => 0,
+                { Platform: null } => 1,
+                _ => -1,
+            },
+            distance,
+            variant.Length > 0
+        );
+
+        _isTaggedForOtherEnvironment =
+            distance >= 0
+            && target.TaggedEnvironment is { } tagged
+            && EnvironmentNames.GetRank(tagged) > distance
+            && !IsRequestedEnvironment(tagged);
+
+        bool IsRequestedEnvironment(string name) => EnvironmentNames.AreEquivalent(name, environment);
+
+        FolderPurpose GetPurposeFromLocation()
+        {
+            if (distance < 0 && environment.Equals("test", StringComparison.OrdinalIgnoreCase))
+            {
+                return FolderPurpose.Product;
+            }
+
+            if (variant.Split('.', '-').Any(TestVariantWords.Contains))
+            {
+                return FolderPurpose.Test;
+            }
+
+            var paths = target.RenderedFrom.IsEmpty ? target.Workloads.Select(w => w.At.At.Path) : target.RenderedFrom;
+            return paths.Min(NonProductFolders.GetPurpose);
+        }
+    }
+
+    public TargetDeclaration Target { get; }
+
+    public ImmutableArray<CodeProject> Projects { get; }
+
+    public FolderPurpose Purpose { get; }
+
+    public bool IsLocal => Target.Kind is TargetKind.Compose or TargetKind.Aspire;
+
+    /// <summary>False if the target runs only known third-party images, such as stores, proxies and dashboards.</summary>
+    public bool HasCustomServices => _serviceNames.Count > 0;
+
+    public bool HasWebServer =>
+        !Target.Routes.IsEmpty
+        || Target
+            .Workloads.SelectMany(w => w.Containers)
+            .Any(c => c.Image is { } image && ProductImages.FindProductByImage(image)?.Kind == ComponentKind.Gateway);
+
+    /// <summary>True if the target runs only operations tools.</summary>
+    public bool HasOnlyOperationsTools =>
+        Target.Workloads.All(w =>
+            !w.Containers.IsEmpty
+            && w.Containers.All(c =>
+                c.Image is { } image
+                && ProductImages.FindProductByImage(image) is (ComponentKind.Workload, var technology)
+                && ComponentClassifier.IsOperationsTool(technology)
+            )
+        );
+
+    public bool HasProductionProjects => Projects.Any(p => NonProductFolders.GetPurpose(p.Path) == FolderPurpose.Product);
+
+    /// <summary>True for a Compose project that runs its programs in Development. Another repository may deploy them.</summary>
+    public bool IsDevelopmentCompose => Target.Kind == TargetKind.Compose && HasProductionProjects && IsInDevelopment;
+
+    /// <summary>True if the target runs no known code from the repository and consists mostly of third-party images.</summary>
+    public bool IsMostlyOffTheShelf { get; }
+
+    /// <summary>Returns true if the other target deploys the same system and is further from production.</summary>
+    /// <remarks>
+    /// A cloud target with only machines and stores may host a Compose project that is not marked as Development.
+    /// </remarks>
+    public bool IsPreferredOver(DeploymentCandidate other)
+    {
+        if (Purpose == other.Purpose)
+        {
+            if (other._isTaggedForOtherEnvironment && Target.Kind == TargetKind.Kubernetes)
+            {
+                return HasProductionProjects
+                    && _rank.Distance <= 0
+                    && (other.Projects.IsEmpty || HasSharedProjectOrSolution(other));
+            }
+
+            if (Target.Kind == TargetKind.Kubernetes && other.Target.IsCloud)
+            {
+                return _rank.Distance <= other._rank.Distance && HasAllProgramsOf(other);
+            }
+
+            if (Target.IsCloud && other.IsLocal)
+            {
+                return other.IsInDevelopment
+                    || (IsOnManagedPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || HasSharedProjectOrSolution(other)));
+            }
+        }
+
+        if ((other.Target.IsCloud && Purpose >= other.Purpose) || _rank.CompareTo(other._rank) >= 0)
+        {
+            return false;
+        }
+
+        if (Purpose < other.Purpose)
+        {
+            return true;
+        }
+
+        return (IsLocal, other.IsLocal) switch
+        {
+            (false, true) => Projects.IsEmpty
+                || other.Projects.IsEmpty
+                || _serviceNames.Overlaps(other._serviceNames)
+                || HasSharedProjectOrSolution(other),
+            (true, true) => Target.Id == other._baseTargetId || HasMostServicesOf(other),
+            (true, false) => true,
+            _ => false,
+        };
+    }
+
+    /// <summary>
+    /// Returns the unread format that deploys this local target's programs to production, or null. Formats such as Terraform may
+    /// only create the machine that runs Compose, so they count only if the services are marked as Development.
+    /// </summary>
+    public string? FindUnreadProductionFormat(IEnumerable<Gap> gaps)
+    {
+        var formats =
+            IsLocal && HasProductionProjects && _rank.Distance >= 0 ? gaps.Select(g => g.Deploys).OfType<string>().ToArray() : [];
+        return Array.Find(formats, f => f == "Helm") ?? (formats.Length > 0 && IsInDevelopment ? formats[0] : null);
+    }
+
+    private bool IsInDevelopment =>
+        _rank.Standing > 0
+        || Target
+            .Workloads.SelectMany(w => w.Containers)
+            .Count(c => new EffectiveConfiguration([], c, null).Environment == "Development") * 2
+            > Projects.Length;
+
+    private bool IsOnManagedPlatform =>
+        Target.Workloads.Any(w => w is { Containers.IsEmpty: false, Cloud.IsVirtualMachine: false });
+
+    private IEnumerable<string> ProjectAndSolutionPaths => Projects.SelectMany(p => p.Solutions.Append(p.Path));
+
+    private bool HasSharedProjectOrSolution(DeploymentCandidate other) =>
+        ProjectAndSolutionPaths.Intersect(other.ProjectAndSolutionPaths).Any();
+
+    /// <summary>
+    /// Returns true if this target runs every program of a cloud target with the same instance count, so that analyzing both
+    /// would duplicate findings. A cloud target that <c>azure.yaml</c> deploys is in use and is never treated as a duplicate.
+    /// </summary>
+    private bool HasAllProgramsOf(DeploymentCandidate cloud) =>
+        cloud._instances.Count > 0
+        && cloud._instances.IsSubsetOf(_instances)
+        && cloud.Target.Workloads.All(w => w.Cloud?.AzdServiceName is null);
+
+    private bool HasMostServicesOf(DeploymentCandidate other) =>
+        _baseTargetId == other._baseTargetId
+            ? other._serviceNames.Count(_serviceNames.Contains) * 2 >= other._serviceNames.Count
+                && Target.Workloads.IntersectBy(other.Target.Workloads.Select(w => w.Name), w => w.Name).Any()
+            : other.Projects.IntersectBy(Projects.Select(p => p.Path), p => p.Path).Count() * 2 > other.Projects.Length;
+
+    private static bool IsOffTheShelf(string? image) => image is not null && ProductImages.FindProductByImage(image) is not null;
+}

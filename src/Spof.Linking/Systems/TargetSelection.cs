@@ -1,0 +1,136 @@
+namespace Spof.Linking;
+
+/// <summary>
+/// Selects the targets and programs to analyze. For each system, picks the deployment that runs its services and is closest to
+/// production.
+/// </summary>
+internal sealed class TargetSelection
+{
+    private readonly FolderPurpose _purpose;
+    private readonly HashSet<string> _runningProjectPaths;
+    private readonly HashSet<string> _analyzedFolders;
+
+    public TargetSelection(
+        CodeModel code,
+        ManifestModel manifests,
+        ProjectMatcher matcher,
+        string environment,
+        string? requestedTarget
+    )
+    {
+        DeploymentCandidate[] deployments =
+        [
+            .. manifests
+                .Targets.Where(t =>
+                    !t.Workloads.IsEmpty && (!t.IsVariant || t.Id == requestedTarget || t.Name == requestedTarget)
+                )
+                .Select(t => new DeploymentCandidate(t, matcher, environment)),
+        ];
+        var projects = code
+            .Projects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.Tool or ProjectKind.AppHost))
+            .ToArray();
+        var candidates = deployments.Where(f => f.Target.OtherEnvironment is null && !IsSupportOnly(f, projects)).ToArray();
+        _purpose = projects
+            .Select(p => NonProductFolders.GetPurpose(p.Path))
+            .Concat(candidates.Select(f => f.Purpose))
+            .Concat(manifests.Gaps.Where(g => g.Deploys is not null).Select(_ => FolderPurpose.Tool))
+            .DefaultIfEmpty()
+            .Min();
+
+        var analyzed = requestedTarget is not null
+            ? [.. deployments.Where(f => f.Target.Id == requestedTarget || f.Target.Name == requestedTarget)]
+            : SelectClosestToProduction([
+                .. candidates.Where(f =>
+                    f.Purpose <= _purpose || f is { Purpose: FolderPurpose.Example, HasProductionProjects: true }
+                ),
+            ]);
+        AnalyzedDeployments = [.. analyzed];
+        SkippedTargets = [.. deployments.Except(analyzed).Select(f => f.Target)];
+
+        var deployed = analyzed.SelectMany(f => f.Projects).Select(p => p.Path).ToHashSet(StringComparer.Ordinal);
+        var programs = matcher
+            .DeployableProjects.Where(p => !deployed.Contains(p.Path))
+            .ToLookup(p => NonProductFolders.GetPurpose(p.Path) <= _purpose);
+        UndeployedPrograms = [.. programs[true]];
+        NonProductionPrograms = programs[false]
+            .ToLookup(p => "code:" + NonProductFolders.GetOutermostFolder(p.Path), StringComparer.Ordinal);
+
+        CodeProject[] running =
+        [
+            .. analyzed
+                .SelectMany(f => f.Projects)
+                .Concat(UndeployedPrograms)
+                .Concat(NonProductionPrograms[requestedTarget ?? ""])
+                .SelectMany(new ProjectReferenceGraph(code.Projects).GetProjectAndReferences),
+        ];
+        _runningProjectPaths = [.. running.Select(p => p.Path)];
+        _analyzedFolders =
+        [
+            .. AnalyzedDeployments
+                .SelectMany(f => f.Target.Workloads, (_, w) => w.At.At.Path)
+                .Concat(_runningProjectPaths)
+                .Select(NonProductFolders.GetOutermostFolder),
+        ];
+    }
+
+    public ImmutableArray<DeploymentCandidate> AnalyzedDeployments { get; }
+
+    public ImmutableArray<TargetDeclaration> SkippedTargets { get; }
+
+    /// <summary>The programs of the system that no analyzed target runs.</summary>
+    public ImmutableArray<CodeProject> UndeployedPrograms { get; }
+
+    /// <summary>The non-production programs, such as samples and tools, by the id of the target for their folder.</summary>
+    public ILookup<string, CodeProject> NonProductionPrograms { get; }
+
+    /// <summary>Returns true if findings in a project's code are reported.</summary>
+    public bool ShouldReportFindings(CodeProject project) =>
+        project.Kind != ProjectKind.Tool
+        && (NonProductFolders.GetPurpose(project.Path) <= _purpose || _runningProjectPaths.Contains(project.Path));
+
+    /// <summary>Downgrades a gap in a test or sample to a note, because it does not affect the analyzed system.</summary>
+    public Gap DowngradeIfOutOfScope(Gap gap)
+    {
+        var path = gap.At.Path + "/";
+        return
+            gap.Kind != GapKind.Note
+            && NonProductFolders.GetPurpose(path) is not FolderPurpose.Tool and var purpose
+            && purpose > _purpose
+            && !_analyzedFolders.Contains(NonProductFolders.GetOutermostFolder(path))
+            ? gap with
+            {
+                Kind = GapKind.Note,
+                Deploys = null,
+            }
+            : gap;
+    }
+
+    /// <summary>
+    /// Returns the deployments that no other is preferred over. A non-local one is dropped only for a deployment that is itself
+    /// kept.
+    /// </summary>
+    private static DeploymentCandidate[] SelectClosestToProduction(DeploymentCandidate[] deployments) =>
+        Array.FindAll(deployments, deployment =>
+            !deployments.Any(f =>
+                f.IsPreferredOver(deployment) && (deployment.IsLocal || !deployments.Any(better => better.IsPreferredOver(f)))
+            )
+        );
+
+    /// <summary>
+    /// Returns true for a target that runs only operations tools, or only local dependencies for development or tests.
+    /// </summary>
+    private static bool IsSupportOnly(DeploymentCandidate deployment, CodeProject[] projects)
+    {
+        if (
+            !deployment.HasOnlyOperationsTools
+            && (!deployment.IsLocal || !deployment.IsMostlyOffTheShelf || deployment.HasWebServer)
+        )
+        {
+            return false;
+        }
+
+        // An unknown image may be one of the repository's programs, unless the repository has none.
+        var product = Array.FindAll(projects, p => NonProductFolders.GetPurpose(p.Path) <= deployment.Purpose);
+        return product.Length > 0 && (!deployment.HasCustomServices || product.All(p => p.Kind == ProjectKind.Library));
+    }
+}

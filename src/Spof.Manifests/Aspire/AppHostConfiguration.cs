@@ -1,0 +1,222 @@
+using Spof.Manifests.Aspire.CSharp;
+using Spof.Manifests.Clouds;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Values;
+using Spof.Text;
+
+namespace Spof.Manifests.Aspire;
+
+/// <summary>
+/// Represents the configuration of an AppHost: its settings files, overridden by the user's parameters. A key that is not set is
+/// unknown, unless the program specifies a default for it.
+/// </summary>
+internal sealed class AppHostConfiguration
+{
+    private readonly EvaluationContext _evaluation;
+    private readonly Dictionary<string, Value> _values = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> _unsetKeysByMarker = [];
+    private readonly string _folder;
+
+    /// <summary>True if the program has added a configuration source outside the scanned files, which may set any key.</summary>
+    private bool _hasUnknownSources;
+
+    /// <summary>Loads the settings files and applies the user's parameters.</summary>
+    /// <param name="folder">The folder of the AppHost.</param>
+    /// <param name="environment">The environment name, which selects <c>appsettings.{environment}.json</c>.</param>
+    /// <param name="parameters">The user's parameters, each as <c>key=value</c>.</param>
+    /// <param name="evaluation">The evaluation context of the AppHost.</param>
+    public AppHostConfiguration(string folder, string environment, IEnumerable<string> parameters, EvaluationContext evaluation)
+    {
+        (Environment, _evaluation, _folder) = (environment, evaluation, folder);
+        AddFile("appsettings.json");
+        AddFile($"appsettings.{environment}.json");
+        foreach (var parts in parameters.Select(parameter => parameter.Split('=', 2)).Where(parts => parts.Length == 2))
+        {
+            _values["Parameters:" + parts[0]] = _values[ConfigurationKey.Normalize(parts[0])] = parts[1];
+        }
+    }
+
+    public string Environment { get; }
+
+    /// <summary>The keys that were assumed to be unset, so that the program used its default.</summary>
+    public SortedSet<string> KeysAssumedUnset { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The keys that the program has read.</summary>
+    public HashSet<string> RequestedKeys { get; } = [];
+
+    public Value GetValue(string key)
+    {
+        RequestedKeys.Add(key);
+        if (_values.TryGetValue(key, out var value))
+        {
+            return value;
+        }
+
+        var displayKey = Redaction.RedactText(_evaluation.Symbols.GetDisplayName(key));
+        var unset = _evaluation.CreateMissingInput("the setting", displayKey, null);
+        if (!_hasUnknownSources && !SymbolicValueTable.ContainsPlaceholder(key))
+        {
+            _unsetKeysByMarker[unset.AsString] = displayKey;
+        }
+
+        return unset;
+    }
+
+    public Value GetEnvironmentVariable(Value name) => GetValue(ConfigurationKey.Normalize(name.Text ?? ""));
+
+    /// <inheritdoc cref="ILibraryEmulator.ResolveUnsetSetting"/>
+    public Value Settle(Value value)
+    {
+        if (value.Data is not string { Length: 2 } mark || !_unsetKeysByMarker.TryGetValue(mark, out var key))
+        {
+            return value;
+        }
+
+        KeysAssumedUnset.Add(key);
+        return Value.Null;
+    }
+
+    /// <summary>Returns an interpreted <c>IConfiguration</c> object for the section at a path.</summary>
+    public Value GetSection(string path, CSharpInterpreter program) =>
+        InterpretedObject.FromCallHandler(call =>
+            (call.Name, CombineKey(path, program.ConvertToText(call[0]).AsString)) switch
+            {
+                (InterpretedCall.IndexerGetterName, var key) => GetValue(key),
+                ("GetConnectionString", var key) => GetValue(ConfigurationKey.ConnectionStringsPrefix + key),
+                ("GetValue", var key) => GetTypedValue(key, call),
+                ("GetSection" or "GetRequiredSection", var key) => GetSection(key, program),
+                ("GetChildren", _) => GetChildSections(path, program),
+                ("Exists", _) => GetChildKeys(path).Count > 0 || !Settle(GetValue(path)).IsNull,
+                ("Value", _) => GetValue(path),
+                ("Key", _) => path.Split(':')[^1],
+                ("Get", _) => Bind(path, GetDeclaredTypeArgument(call), program),
+                ("Bind", var key) when call.ArgumentValues.LastOrDefault()?.Data is InterpretedObject options => BindInto(
+                    options,
+                    call.Arguments.Count > 1 ? key : path,
+                    program
+                ),
+                (InterpretedCall.IndexerSetterName, var key) => _values[key] = call[1],
+                (['A', 'd', 'd', ..], _) => AddSource(call, program),
+                _ => null,
+            }
+        );
+
+    private static InterpretedType? GetDeclaredTypeArgument(InterpretedCall call) =>
+        call.TypeArguments is [var type] ? type.DeclaredType : null;
+
+    private Value GetTypedValue(string key, InterpretedCall call)
+    {
+        var text = call.Arguments.Count > 1 ? Settle(GetValue(key)).DefaultIfNull(call[1]) : GetValue(key);
+        return call.TypeArguments is [{ SimpleName: "string" }]
+            ? text
+            : BaseClassLibraryEmulator.ParseScalar(text, GetDeclaredTypeArgument(call));
+    }
+
+    private Value GetChildSections(string path, CSharpInterpreter program) =>
+        GetChildKeys(path) is [_, ..] children
+            ? Value.CreateList(children.Select(child => GetSection(CombineKey(path, child), program)))
+            : GetValue(path);
+
+    private Value BindInto(InterpretedObject options, string path, CSharpInterpreter program)
+    {
+        var bound = Settle(Bind(path, options.DeclaredType, program)).Data as InterpretedObject;
+        return options.InitializeMembers(bound?.Members.Select(m => (m.Key, m.Value)) ?? []);
+    }
+
+    private Value AddSource(InterpretedCall call, CSharpInterpreter program)
+    {
+        switch (call.Name)
+        {
+            case "AddJsonFile" when call[0] is { Unknown: null, Text: { } name }:
+                AddFile(name);
+                break;
+            case "AddInMemoryCollection"
+                when call[0].Data is InterpretedObject { Type: CollectionEmulator.DictionaryTypeName } entries:
+                entries.Members.ToList().ForEach(entry => _values[entry.Key] = entry.Value);
+                break;
+            case not ("AddUserSecrets" or "AddEnvironmentVariables" or "AddCommandLine"):
+                _hasUnknownSources = true;
+                break;
+        }
+
+        return GetSection("", program);
+    }
+
+    private void AddFile(string name)
+    {
+        if (
+            RepositoryPath.Resolve(_folder, name) is { } wanted
+            && _evaluation.OpenFile(
+                _evaluation
+                    .Files.GetPathsInFolder(RepositoryPath.GetFolder(wanted))
+                    .FirstOrDefault(path => path.Equals(wanted, StringComparison.OrdinalIgnoreCase))
+            )
+                is { } file
+        )
+        {
+            _evaluation.RunIsolated(file.Start, () =>
+                AddFlattened(
+                    "",
+                    _evaluation.Budget.SpendOnTraversal(YamlValueConverter.Default.ToValue(CloudDeployment.ParseDocument(file)))
+                )
+            );
+        }
+    }
+
+    private static string CombineKey(string path, string key) => path == "" ? key : $"{path}:{key}";
+
+    private List<string> GetChildKeys(string path)
+    {
+        var start = CombineKey(path, "");
+        _evaluation.Budget.Spend(_values.Count);
+        return
+        [
+            .. _values
+                .Keys.Where(key => key.StartsWith(start, StringComparison.OrdinalIgnoreCase))
+                .Select(key => key[start.Length..].Split(':')[0])
+                .Distinct(),
+        ];
+    }
+
+    /// <summary>Binds a section as a list, as an instance of a class with matching properties, or as a dictionary.</summary>
+    private Value Bind(string path, InterpretedType? type, CSharpInterpreter program) =>
+        _evaluation.EvaluateWithDepthLimit(() =>
+            GetChildKeys(path) switch
+            {
+                [] => BaseClassLibraryEmulator.ParseScalar(GetValue(path), type),
+                ["0", ..] items => Value.CreateList(items.Select(item => Bind(CombineKey(path, item), type, program))),
+                var keys
+                    when type is not null
+                        && keys.Exists(key =>
+                            type.GetMembersByName(Capitalize(key)).Any() || _values.ContainsKey(CombineKey(path, key))
+                        ) => new InterpretedObject(type.Name) { DeclaredType = type }.InitializeMembers(
+                    keys.Select(key =>
+                        (Capitalize(key), Bind(CombineKey(path, key), program.GetPropertyType(type, Capitalize(key)), program))
+                    )
+                ),
+                var keys => new InterpretedObject(CollectionEmulator.DictionaryTypeName).InitializeMembers(
+                    keys.Select(key => (key, Bind(CombineKey(path, key), type, program)))
+                ),
+            }
+        );
+
+    private static string Capitalize(string key) => key is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : key;
+
+    private void AddFlattened(string path, Value value)
+    {
+        if (value.Text is { } text)
+        {
+            _values[path] = value with { Data = value.Data is bool flag ? $"{flag}" : text };
+        }
+
+        foreach (
+            var (key, part) in value
+                .Entries.Select(e => (e.Key, e.Value))
+                .Concat(value.Items.Select((item, index) => ($"{index}", item)))
+        )
+        {
+            AddFlattened(CombineKey(path, key), part);
+        }
+    }
+}

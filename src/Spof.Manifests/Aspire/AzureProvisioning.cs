@@ -1,0 +1,74 @@
+using Spof.Manifests.Aspire.CSharp;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Aspire;
+
+/// <summary>Models Azure.Provisioning objects. Their property names match ARM's, except for a leading <c>Is</c>.</summary>
+internal static class AzureProvisioning
+{
+    /// <summary>Creates the provisioning object of a resource with Aspire's default values.</summary>
+    public static void InitializeInfrastructure(AppResource resource)
+    {
+        resource.Members[nameof(resource.Infrastructure)] = new InterpretedObject(
+            resource.Integration.ProvisioningClass
+        ).InitializeMembers(("BicepIdentifier", resource.Name.Replace('-', '_')));
+        foreach (var steps in resource.Integration.ProvisioningDefaults.Select(setting => setting.Split('.', '=')))
+        {
+            steps[..^2].Aggregate(resource.Infrastructure, (parent, step) => parent.GetOrCreateMemberObject(step)).Members[
+                steps[^2]
+            ] = BaseClassLibraryEmulator.ParseScalar(steps[^1]);
+        }
+
+        foreach (
+            var (name, list) in resource
+                .Infrastructure.Members.Where(m => m.Value.Data is InterpretedObject part && IsList(part))
+                .ToList()
+        )
+        {
+            resource.Infrastructure.Members[name] = Value.CreateList(((InterpretedObject)list.Data!).Members.Values);
+        }
+    }
+
+    /// <summary>Creates the argument that is passed to the <c>ConfigureInfrastructure</c> callback.</summary>
+    public static Value CreateInfrastructureArgument(AppResource resource, AppModel model) =>
+        InterpretedObject.FromCallHandler(call =>
+            call.Name is "GetProvisionableResources" or "GetResources"
+                ? Value.CreateList(
+                    model
+                        .Resources.Where(r => r.Parent == resource && r.Server == r)
+                        .DefaultIfEmpty(resource)
+                        .Select(r => new Value(r.Infrastructure))
+                )
+                : null
+        );
+
+    /// <summary>Converts interpreted objects to maps and lists, and enum members to their names.</summary>
+    public static Value ToData(Value value, CSharpInterpreter program) =>
+        program.Evaluation.EvaluateWithDepthLimit(() =>
+            value.Data switch
+            {
+                StaticSymbolName member => value with { Data = member.SimpleName },
+                List<Value> items => value with { Data = items.ConvertAll(item => ToData(item, program)) },
+                ConditionalObject either => program.Evaluation.EvaluateConditional(
+                    either.Condition,
+                    () => ToData(either.WhenTrue, program),
+                    () => ToData(either.WhenFalse, program)
+                ),
+                AppResource or AppModel or InterpretedFunction or ByRefArgument => program.ConvertToText(value),
+                InterpretedObject { IsEmptyPlaceholder: true } => Value.Null,
+                InterpretedObject { Members.Count: 0, ConstructorArguments: [var only] } => ToData(only, program),
+                InterpretedObject list when IsList(list) => ToData(Value.CreateList(list.Members.Values), program),
+                InterpretedObject map => Value.CreateMap(
+                    map.Members.Select(m =>
+                        (
+                            m.Key is ['I', 's', >= 'A' and <= 'Z', ..] ? m.Key[2..] : m.Key,
+                            ToData(m.Value, program).WithUnknownReason(value.Unknown)
+                        )
+                    )
+                ),
+                _ => value,
+            }
+        );
+
+    private static bool IsList(InterpretedObject instance) => instance.Members.ContainsKey("0");
+}

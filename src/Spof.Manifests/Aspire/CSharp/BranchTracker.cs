@@ -1,0 +1,107 @@
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Values;
+using Writes = System.Collections.Generic.Dictionary<
+    (Spof.Manifests.Aspire.CSharp.InterpretedObject Target, string Member),
+    Spof.Manifests.Values.Value
+>;
+
+namespace Spof.Manifests.Aspire.CSharp;
+
+/// <summary>
+/// Tracks writes made under unknown conditions. Both branches run from the same state, and any member that they leave with
+/// different values becomes unknown.
+/// </summary>
+internal sealed class BranchTracker(EvaluationContext evaluation)
+{
+    private readonly Stack<(Value Condition, long Start, Writes Before)> _openBranches = [];
+
+    public int Depth => _openBranches.Count;
+
+    /// <summary>Gets the unknown condition that guards the current code, or null if the code is certain to run.</summary>
+    public Value? CurrentCondition => _openBranches.TryPeek(out var branch) ? branch.Condition : null;
+
+    public Value SetMember(InterpretedObject target, string member, Value value)
+    {
+        if (_openBranches.TryPeek(out var branch) && target.CreationOrder < branch.Start)
+        {
+            branch.Before.TryAdd((target, member), target[member]);
+        }
+
+        return target.Members[member] = value;
+    }
+
+    /// <summary>Marks the code that follows as conditional until <see cref="CloseBranchesToDepth"/> is called.</summary>
+    public void OpenBranch(Value condition) => _openBranches.Push((condition, new InterpretedObject().CreationOrder, []));
+
+    public void CloseBranchesToDepth(int depth)
+    {
+        while (Depth > depth)
+        {
+            MergeWrites(CurrentCondition!, PopAndRollBack(), []);
+        }
+    }
+
+    public Value EvaluateConditional(Value condition, Func<Value> then, Func<Value> otherwise)
+    {
+        if (condition is { Unknown: null, Data: bool holds })
+        {
+            return holds ? then() : otherwise();
+        }
+
+        var (one, other) = (RunAndRollBack(then), RunAndRollBack(otherwise));
+        MergeWrites(condition, one.Writes, other.Writes);
+        return Merge(condition, one.Result, other.Result);
+
+        (Value Result, Writes Writes) RunAndRollBack(Func<Value> branch)
+        {
+            OpenBranch(condition);
+            var (depth, result) = (Depth, branch());
+            CloseBranchesToDepth(depth);
+            return (result, PopAndRollBack());
+        }
+    }
+
+    /// <summary>Merges the values of two branches. An object that may be absent is kept and marked as unknown.</summary>
+    public Value Merge(Value condition, Value one, Value other)
+    {
+        if (Equals(one.Data, other.Data))
+        {
+            return one.WithUnknownReason(other.Unknown);
+        }
+
+        return (IsScalar(one), IsScalar(other)) switch
+        {
+            (true, true) => evaluation.EvaluateConditional(condition, () => one, () => other) with { At = one.At ?? other.At },
+            (false, false) => new(new ConditionalObject(condition, one, other), one.At) { Unknown = condition.Unknown },
+            (true, false) => other.WithUnknownReason(condition.Unknown),
+            (false, true) => one.WithUnknownReason(condition.Unknown),
+        };
+    }
+
+    private static bool IsScalar(Value value) => value.IsNull || value.Text is not null;
+
+    private Writes PopAndRollBack()
+    {
+        var writes = new Writes();
+        foreach (var ((target, member), before) in _openBranches.Pop().Before)
+        {
+            (writes[(target, member)], target.Members[member]) = (target[member], before);
+        }
+
+        return writes;
+    }
+
+    private void MergeWrites(Value condition, Writes one, Writes other)
+    {
+        evaluation.Budget.Spend(one.Count + other.Count);
+        foreach (var slot in one.Keys.Union(other.Keys))
+        {
+            var before = slot.Target[slot.Member];
+            SetMember(
+                slot.Target,
+                slot.Member,
+                Merge(condition, one.GetValueOrDefault(slot, before), other.GetValueOrDefault(slot, before))
+            );
+        }
+    }
+}

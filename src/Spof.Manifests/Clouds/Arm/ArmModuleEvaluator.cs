@@ -1,0 +1,635 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Clouds.Arm;
+
+/// <summary>Describes how a template is deployed.</summary>
+/// <param name="Template">The template to deploy.</param>
+/// <param name="Inputs">The parameter values by name.</param>
+/// <param name="ResourceGroupName">The name of the target resource group.</param>
+internal sealed record ArmModuleCall(ArmTemplate Template, Value Inputs, Value ResourceGroupName)
+{
+    public ArmModuleEvaluator? Caller { get; init; }
+
+    public SourcePosition? At { get; init; }
+
+    public UnknownValueInfo? ExistenceUncertainty { get; init; }
+
+    /// <summary>Gets the caller's loop variables if this nested template uses the outer evaluation scope; else null.</summary>
+    public BindingScope? OuterScope { get; init; }
+}
+
+/// <summary>Evaluates one deployment of a Bicep or ARM JSON template.</summary>
+internal sealed class ArmModuleEvaluator : ExpressionEvaluator
+{
+    private static readonly Value AzurePublicCloudEnvironment = Value.CreateMap(
+        ("name", "AzureCloud"),
+        ("authentication", Value.CreateMap(("loginEndpoint", "https://login.microsoftonline.com/"))),
+        (
+            "suffixes",
+            Value.CreateMap(
+                ("sqlServerHostname", ".database.windows.net"),
+                ("storage", "core.windows.net"),
+                ("keyvaultDns", ".vault.azure.net")
+            )
+        )
+    );
+
+    private readonly CloudDeployment _deployment;
+    private readonly ArmSources _sources;
+    private readonly ArmModuleCall _call;
+    private readonly ArmFunctions _functions;
+    private readonly LazyObject _resources;
+    private readonly LazyObject _variables;
+    private readonly List<(
+        ArmResourceDeclaration Resource,
+        BindingScope? Scope,
+        LazyObject Handle,
+        UnknownValueInfo? Existence
+    )> _instances = [];
+
+    public ArmModuleEvaluator(CloudDeployment deployment, ArmSources sources, ArmModuleCall call)
+        : base(deployment.Evaluation)
+    {
+        var template = call.Template;
+        var nameComparer = ArmSources.IsBicep(template.Path ?? ".bicep") ? null : StringComparer.OrdinalIgnoreCase;
+        (_deployment, _sources, _call, _functions) = (deployment, sources, call, new(Context));
+        Parameters = new(Context, nameComparer);
+        _variables = new(Context, nameComparer);
+        _resources = new(Context);
+        Outputs = new(Context, StringComparer.OrdinalIgnoreCase);
+        Context.Budget.Spend(
+            10 * (1 + template.Parameters.Count + template.Variables.Count + template.Resources.Count + template.Outputs.Count)
+        );
+        template.Errors.ForEach(error => Context.AddGap(error.Position, error.Message, GapKind.Error));
+        template.Parameters.ForEach(parameter =>
+            Parameters.DeclareMember(parameter.Name, parameter.At, () => ResolveParameter(parameter))
+        );
+        template
+            .Variables.ToList()
+            .ForEach(v => _variables.DeclareMember(v.Key, v.Value.At, () => EvaluateProperty(v.Value, null)));
+        template.Imports.ForEach(import =>
+            _variables.DeclareMember(import.Alias, null, () => ResolveImport(import.File, import.Name))
+        );
+        template
+            .Outputs.ToList()
+            .ForEach(o => Outputs.DeclareMember(o.Key, o.Value.At, () => EvaluateProperty(o.Value, call.OuterScope)));
+        template.Resources.ForEach(resource =>
+            _resources.DeclareMember(resource.SymbolicName, resource.At, () => ExpandResource(resource))
+        );
+        if (call.OuterScope is not null)
+        {
+            (Parameters, _variables) = (call.Caller!.Parameters, call.Caller._variables);
+        }
+
+        if (template.Path is null)
+        {
+            Outputs.FallbackResolver = GetPublicModuleOutput;
+        }
+    }
+
+    public LazyObject Parameters { get; }
+
+    private LazyObject Outputs { get; }
+
+    private string SubscriptionResourceId =>
+        "/subscriptions/" + CreateDeploymentTimeUnknown("subscription().subscriptionId").Text;
+
+    /// <summary>Adds the resources of this template and of its modules to the deployment.</summary>
+    public void DeclareResources()
+    {
+        _call.Template.Resources.ForEach(resource => _ = _resources[resource.SymbolicName]);
+        foreach (var (resource, scope, handle, existence) in _instances)
+        {
+            if (resource.IsModule)
+            {
+                Context.RunIsolated(resource.At, () => (handle["module"]!.Data as ArmModuleEvaluator)?.DeclareResources());
+            }
+            else
+            {
+                Context.RunIsolated(resource.At, () => DeclareResource(resource, scope, handle, existence));
+            }
+        }
+    }
+
+    /// <summary>Resolves a name. The model of a public module can use its inputs without declaring them as parameters.</summary>
+    protected override Value? ResolveName(string name) =>
+        Parameters[name]
+        ?? _variables[name]
+        ?? _resources[name]
+        ?? _resources[
+            _resources.MemberNames.FirstOrDefault(nested => nested.EndsWith("::" + name, StringComparison.Ordinal)) ?? ""
+        ]
+        ?? (_call.Template.Path is null ? FindMember(_call.Inputs, name) ?? Value.Null : null);
+
+    protected override double Divide(double dividend, double divisor) => Math.Truncate(dividend / divisor);
+
+    protected override Value EvaluateProperty(ObjectPropertySyntax property, BindingScope? scope) =>
+        Context.EvaluateOrUnknown(property.At ?? _call.At, () => base.EvaluateProperty(property, scope));
+
+    protected override Value? FindMember(Value target, Value key) =>
+        base.FindMember(target, key)
+        ?? target.Entries.FirstOrDefault(e => e.Key.Equals(key.Text, StringComparison.OrdinalIgnoreCase)).Value;
+
+    protected override Value InvokeFunction(CallExpression call, BindingScope? scope)
+    {
+        Value[] arguments = [.. call.Arguments.Select(a => Evaluate(a, scope))];
+        var name = call.Name.ToLowerInvariant();
+        if (IsUserDefinedFunction(call.Name))
+        {
+            return ArmFunctions.InvokeLambda(_variables[call.Name]!, arguments);
+        }
+
+        return (name, arguments) switch
+        {
+            ("parameters", [var key]) => scope?.Find("parameter " + key.Text)
+                ?? FindMember(new(Parameters), key)
+                ?? throw ValueOperations.CreateTypeError("a declared parameter"),
+            ("variables", [var key]) => FindMember(new(_variables), key)
+                ?? throw ValueOperations.CreateTypeError("a declared variable"),
+            ("copyindex", _) => EvaluateCopyIndex(arguments, scope),
+            (".getsecret", [var vault, var secret, ..]) => CreateSecretReference(FindMember(vault, "id") ?? vault, secret),
+            (['.', ..], [var target, .. var rest]) => InvokeMethod(target, call.Name[1..], rest),
+            ("reference" or "references" or "resourceinfo" or ['l', 'i', 's', 't', ..], [var target, ..]) => EvaluateReference(
+                name,
+                target,
+                arguments is [_, _, { Text: "full" or "Full" }]
+            ),
+            ("resourceid" or "subscriptionresourceid" or "extensionresourceid" or "tenantresourceid", _) => EvaluateResourceId(
+                name,
+                arguments
+            ),
+            ("resourcegroup", _) => CreateResourceGroupObject(arguments.LastOrDefault(_call.ResourceGroupName)),
+            ("subscription", _) => CreatePartiallyKnownObject(
+                name,
+                ("id", Symbols.InferUnknownFromPlaceholders(SubscriptionResourceId)),
+                ("subscriptionId", CreateDeploymentTimeUnknown("subscription().subscriptionId"))
+            ),
+            ("environment", _) => CreateEnvironmentObject(name),
+            ("pickzones", [_, _, var region, .. var rest]) => PickZones(region, rest),
+            ("readenvironmentvariable", [var variable, var defaultValue]) => _deployment.ResolveDefaultValue(
+                variable.AsString,
+                defaultValue
+            ),
+            ("readenvironmentvariable", [var variable, ..]) => Context.CreateMissingInput(
+                "the environment variable",
+                variable.AsString,
+                variable.At
+            ),
+            ("moduledefault", [var input]) => Symbols.GetOrCreateUnknown(
+                $"{_call.At} {input.Text}",
+                $"'{input.Text}' is not set, and its default depends on the module version"
+            ),
+            ("loadtextcontent", [var path, ..]) => LoadTextContent(path),
+            ("loadjsoncontent" or "loadyamlcontent", [var path, .. var rest]) => LoadStructuredContent(
+                path,
+                rest.FirstOrDefault()
+            ),
+            _ => _functions.Invoke(name, arguments),
+        };
+    }
+
+    /// <summary>Converts JSON parameters, each with a <c>value</c> or a Key Vault <c>reference</c>, to a map of values.</summary>
+    public static Value UnwrapJsonParameters(Value parameters, SymbolicValueTable symbols)
+    {
+        return Value
+            .CreateMap(parameters.Entries.Select(e => (e.Key, UnwrapParameter(e.Value))))
+            .WithUnknownReason(parameters.Unknown);
+
+        Value UnwrapParameter(Value parameter)
+        {
+            if (parameter.IsOpaque)
+            {
+                return parameter;
+            }
+
+            return parameter["reference"] is { Map: not null } secret
+                ? symbols.GetResourceAttribute(GetSecretResourceKey(secret["keyVault"]["id"], secret["secretName"]), "value")
+                : parameter["value"];
+        }
+    }
+
+    private static Value PickZones(Value region, Value[] optionalArguments)
+    {
+        var requestedCount = optionalArguments is [{ Data: 2L or 3L } requested, ..] ? requested.AsInt32 : 1;
+        var count = Catalogue.ResourceCatalog.HasZones(region) ? requestedCount : 0;
+        return Value.CreateList(Enumerable.Range(1, count).Select(zone => $"{zone}"));
+    }
+
+    private static string GetSecretResourceKey(Value vault, Value name) =>
+        AzureResourceIds.GetKey($"{vault.Text}/secrets/{name.Text}") ?? "";
+
+    private static string GetResourceKey(LazyObject handle) =>
+        AzureResourceIds.GetKey(handle["id"]!.AsString) ?? handle["id"]!.AsString;
+
+    private Value CreateSecretReference(Value vault, Value name) =>
+        Symbols.GetResourceAttribute(GetSecretResourceKey(vault, name), "value");
+
+    private bool IsUserDefinedFunction(string name) =>
+        _call.Template.Variables.GetValueOrDefault(name)?.Value is LambdaExpression
+        || _call.Template.Imports.Exists(import => import.Alias == name);
+
+    private string? ResolveRelativePath(string path) =>
+        RepositoryPath.Resolve(RepositoryPath.GetFolder(_call.Template.Path ?? ""), path);
+
+    private Value CreateDeploymentTimeUnknown(string expression) =>
+        Symbols.GetOrCreateUnknown(expression, $"'{expression}' is chosen at deployment time");
+
+    private Value CreatePartiallyKnownObject(string function, params (string, Value)[] known) =>
+        Value.CreateMap(known).WithUnknownReason(CreateDeploymentTimeUnknown(function + "()").Unknown);
+
+    private Value CreateResourceGroupObject(Value name) =>
+        CreatePartiallyKnownObject(
+            "resourceGroup",
+            ("name", name),
+            ("id", Symbols.InferUnknownFromPlaceholders($"{SubscriptionResourceId}/resourceGroups/{name.Text}")),
+            ("location", Symbols.GetUnknownMember(CreateDeploymentTimeUnknown("resourceGroup().location"), name.Text))
+        );
+
+    private Value CreateEnvironmentObject(string function)
+    {
+        var properties = AzurePublicCloudEnvironment.Entries.Select(e =>
+            (e.Key, e.Value.IsObject ? e.Value.WithUnknownReason(CreateDeploymentTimeUnknown(function).Unknown) : e.Value)
+        );
+        return CreatePartiallyKnownObject(function, [.. properties]);
+    }
+
+    private Value InvokeMethod(Value target, string name, Value[] arguments)
+    {
+        var member = FindMember(target, name);
+        return member?.Data is Delegate ? ArmFunctions.InvokeLambda(member, arguments) : member ?? Value.Null;
+    }
+
+    private Value LoadTextContent(Value path) =>
+        Context.OpenFile(ResolveRelativePath(path.AsString)) is { } file
+            ? new(file.Text, file.Start)
+            : throw ValueOperations.CreateTypeError("a scanned file");
+
+    private Value LoadStructuredContent(Value path, Value? jsonPath)
+    {
+        var document = _deployment.ReadDocument(ResolveRelativePath(path.AsString) ?? "");
+        return Context
+            .Budget.SpendOnTraversal(YamlValueConverter.Default.ToValue(document))
+            .Find(jsonPath?.AsString.TrimStart('$') ?? "");
+    }
+
+    /// <summary>Returns an undeclared output of a public module's model as an attribute of its <c>main</c> resource.</summary>
+    private Value GetPublicModuleOutput(string name)
+    {
+        if (_resources["main"] is not { } main)
+        {
+            return Symbols.GetOrCreateUnknown(
+                $"{_call.At} {name}",
+                "it is an output of a module that is not in the scanned files"
+            );
+        }
+
+        return FindMember(main, name == "resourceId" ? "id" : name)!;
+    }
+
+    private void DeclareResource(
+        ArmResourceDeclaration resource,
+        BindingScope? scope,
+        LazyObject handle,
+        UnknownValueInfo? existence
+    )
+    {
+        var (key, name) = (GetResourceKey(handle), handle["fullName"]!.AsString);
+        var properties = resource.Body.Properties.Where(p =>
+            p.Key is not LiteralExpression { Value.Data: "dependsOn" or "parent" }
+        );
+        var body = Evaluate(new ObjectExpression([.. properties]), scope);
+        body.Entries["name"] = Symbols.InferUnknownFromPlaceholders(new(RepositoryPath.GetFileName(name), body["name"].At));
+        body.Entries["parent"] = AzureResourceIds.GetParentKey(key);
+        body.Entries["scope"] = body["scope"].IsObject ? FindMember(body["scope"], "id") ?? Value.Null : body["scope"];
+        var unknownInName = Symbols
+            .FindSymbols(body["name"].Text)
+            .FirstOrDefault(s => s is { Label.Length: > 0, ResourceKey: null });
+        var label = unknownInName?.Label ?? RepositoryPath.GetFileName(resource.Type);
+        _deployment.AddResource(
+            new(key, $"arm:{resource.Type}/{name}", resource.Type, label, resource.At ?? _call.At!, body)
+            {
+                ExistenceUncertainty = existence,
+                ResourceGroup = _call.ResourceGroupName.Text,
+            }
+        );
+    }
+
+    private Value EvaluateResourceId(string function, Value[] arguments)
+    {
+        var typeIndex = Array.FindIndex(arguments, a => a.Text?.Split('/') is [var provider, _, ..] && provider.Contains('.'));
+        var scope = function switch
+        {
+            "resourceid" => CreateResourceGroupObject(typeIndex > 0 ? arguments[typeIndex - 1] : _call.ResourceGroupName)[
+                "id"
+            ].AsString,
+            "extensionresourceid" when typeIndex > 0 => arguments[0].AsString,
+            _ => SubscriptionResourceId,
+        };
+        if (typeIndex < 0)
+        {
+            return CreateDeploymentTimeUnknown("resourceId()");
+        }
+
+        var type = arguments[typeIndex].AsString.TrimEnd('/');
+        var name = Context.Join("/", arguments[(typeIndex + 1)..]).AsString;
+        return Symbols.InferUnknownFromPlaceholders(AzureResourceIds.CreateId(scope, type, name));
+    }
+
+    private Value EvaluateCopyIndex(Value[] arguments, BindingScope? scope)
+    {
+        var name = Array.Find(arguments, a => a is { Data: string, Unknown: null });
+        var index = scope?.Find(ArmJsonParser.CopyIndexVariablePrefix + name?.AsString.ToLowerInvariant())
+            ?? throw ValueOperations.CreateTypeError("a loop");
+        var offset = arguments.ElementAtOrDefault(name is null ? 0 : 1);
+        return offset is null
+            ? index
+            : Evaluate(new CallExpression("+", new LiteralExpression(index), new LiteralExpression(offset)), null);
+    }
+
+    /// <summary>Evaluates <c>reference()</c> and related functions for a resource's symbolic name, ID or name.</summary>
+    private Value EvaluateReference(string function, Value target, bool isFull)
+    {
+        var key = AzureResourceIds.GetKey(target.AsString);
+        if (FindResourceHandle(target.AsString, key) is not { } found)
+        {
+            return Symbols.GetResourceAttribute(key ?? target.AsString, "properties");
+        }
+
+        return found.IsList ? found with { Data = found.Items.ConvertAll(GetRuntimeState) } : GetRuntimeState(found);
+
+        Value GetRuntimeState(Value handle)
+        {
+            if (function == "resourceinfo" || isFull)
+            {
+                return handle;
+            }
+
+            return FindMember(handle, function == "listoutputswithsecurevalues" ? "outputs" : "properties") ?? Value.Null;
+        }
+    }
+
+    /// <summary>Finds a resource of this template by <c>symbol</c>, <c>symbol[index]</c> or name, or a module by ID.</summary>
+    private Value? FindResourceHandle(string target, string? key)
+    {
+        var symbolAndIndex = target.Split('[', ']');
+        if (_resources[symbolAndIndex[0]] is { } bySymbol)
+        {
+            return symbolAndIndex.Length > 1
+                ? FindMember(bySymbol, Symbols.InferUnknownFromPlaceholders(symbolAndIndex[1]))
+                : bySymbol;
+        }
+
+        return _call
+            .Template.Resources.Where(r =>
+                key is null || (r.IsModule && key.StartsWith(r.Type, StringComparison.OrdinalIgnoreCase))
+            )
+            .SelectMany(r => ValueOperations.Flatten(_resources[r.SymbolicName]!).Items)
+            .FirstOrDefault(handle =>
+                RepositoryPath.GetFileName(target).Equals(FindMember(handle, "name")?.Text, StringComparison.OrdinalIgnoreCase)
+            );
+    }
+
+    private Value ResolveParameter(ArmParameterDeclaration parameter)
+    {
+        var value = FindMember(_call.Inputs, parameter.Name) is { IsNull: false } input ? input : GetDefaultValue(parameter);
+        if (!parameter.IsSecure)
+        {
+            return value;
+        }
+
+        // Modules mark entire settings objects as secure, including the names and hosts that are needed to link resources.
+        return value.Text is not null || _call.Caller is null
+            ? Context.Secrets.Mask(value)
+            : Context.Secrets.RegisterSecretSettings(value);
+    }
+
+    private Value GetDefaultValue(ArmParameterDeclaration parameter)
+    {
+        if (parameter.Default is null)
+        {
+            return Context.CreateMissingInput("the parameter", parameter.Name, parameter.At);
+        }
+
+        var value = Evaluate(parameter.Default, null);
+        var isRootTemplate = _call.Caller is null && _call.Template.Path == _deployment.Root.Path;
+        return isRootTemplate ? _deployment.ResolveDefaultValue(parameter.Name, value) : value;
+    }
+
+    private Value ResolveImport(string file, string? name)
+    {
+        var template = _sources.OpenTemplate(ResolveRelativePath(file), Context)
+            ?? throw ValueOperations.CreateTypeError("a scanned file");
+        var exported = new ArmModuleEvaluator(_deployment, _sources, _call with { Template = template })._variables;
+        return name is null ? new(exported) : exported[name] ?? throw ValueOperations.CreateTypeError("an exported name");
+    }
+
+    /// <summary>
+    /// Returns the instance of a resource, or the list of instances of its loop. A loop of unknown length yields one instance.
+    /// </summary>
+    private Value ExpandResource(ArmResourceDeclaration resource)
+    {
+        var instances = new List<Value>();
+        UnknownValueInfo? uncertainty = null;
+        Context.RunIsolated(resource.At ?? _call.At, () =>
+        {
+            var parents = resource.Parent is null
+                ? [Value.Null]
+                : ValueOperations.Flatten(_resources[resource.Parent.SymbolicName]!).Items;
+            foreach (var parent in parents)
+            {
+                var outerScope = (parent.Data as LazyObject)?["loop"]!.Data as BindingScope ?? _call.OuterScope;
+                var source = resource.Loop is null ? Value.CreateList([Value.Null]) : Evaluate(resource.Loop.Source, outerScope);
+                if (uncertainty is null && source.Items.Count > CloudDeployment.MaxInstanceCount)
+                {
+                    throw ValueOperations.CreateTypeError($"a count from 0 to {CloudDeployment.MaxInstanceCount}");
+                }
+
+                uncertainty ??= source.Unknown;
+                foreach (var (key, item) in EnumerateLoopItems(source))
+                {
+                    var scope = new BindingScope(resource.Loop?.ItemName, item, new(resource.Loop?.KeyName, key, outerScope));
+                    instances.Add(CreateInstance(resource, parent, scope, uncertainty));
+                }
+            }
+        });
+        return resource.Loop is null && instances is [var only]
+            ? only
+            : Value.CreateList(instances).WithUnknownReason(uncertainty);
+    }
+
+    /// <summary>
+    /// Creates the handle through which expressions refer to an instance, and registers the instance if deployed.
+    /// </summary>
+    private Value CreateInstance(
+        ArmResourceDeclaration resource,
+        Value enclosingInstance,
+        BindingScope scope,
+        UnknownValueInfo? existence
+    )
+    {
+        Context.Budget.Spend(50);
+        var condition = resource.Condition is null ? true : Evaluate(resource.Condition, scope);
+        existence ??= condition.Unknown ?? _call.ExistenceUncertainty;
+        var handle = CreateHandle(resource, enclosingInstance, scope);
+        if (condition.AsBoolean != false)
+        {
+            if (!resource.IsExisting)
+            {
+                _instances.Add((resource, scope, handle, existence));
+            }
+
+            if (resource.IsModule)
+            {
+                DeclareModuleMembers(handle, resource, scope, existence);
+            }
+        }
+
+        return new(handle, resource.At);
+    }
+
+    private LazyObject CreateHandle(ArmResourceDeclaration resource, Value enclosingInstance, BindingScope scope)
+    {
+        var handle = new LazyObject(Context);
+        handle
+            .DeclareMember("type", null, () => resource.Type)
+            .DeclareMember("loop", null, () => new(scope))
+            .DeclareMember("name", resource.At, () =>
+                EvaluateBodyProperty(resource, "name", scope).DefaultIfNull(resource.SymbolicName)
+            )
+            .DeclareMember("fullName", resource.At, GetFullName)
+            .DeclareMember("id", resource.At, GetId);
+        handle.FallbackResolver = name =>
+            resource.IsModule ? Value.Null : Symbols.GetResourceAttribute(GetResourceKey(handle), name);
+        return handle;
+
+        Value GetFullName()
+        {
+            var parent = resource.IsRelative ? enclosingInstance : EvaluateBodyProperty(resource, "parent", scope);
+            return FindMember(parent, "fullName") is { } parentName
+                ? Symbols.InferUnknownFromPlaceholders($"{parentName.Text}/{handle["name"]!.Text}")
+                : handle["name"]!;
+        }
+
+        Value GetId()
+        {
+            var groupId = CreateResourceGroupObject(GetResourceGroupName(resource, scope))["id"].AsString;
+            return Symbols.InferUnknownFromPlaceholders(
+                AzureResourceIds.CreateId(groupId, resource.Type, handle["fullName"]!.AsString)
+            );
+        }
+    }
+
+    /// <summary>
+    /// Adds a module's outputs to its handle: <c>outputs.x</c> for Bicep and <c>properties.outputs.x.value</c> for JSON.
+    /// </summary>
+    private void DeclareModuleMembers(
+        LazyObject handle,
+        ArmResourceDeclaration resource,
+        BindingScope scope,
+        UnknownValueInfo? existence
+    )
+    {
+        var wrappedOutputs = new LazyObject(Context)
+        {
+            FallbackResolver = name => Value.CreateMap(("value", FindMember(handle["outputs"]!, name) ?? Value.Null)),
+        };
+        handle
+            .DeclareMember("module", resource.At, () => new(CreateChildModule(resource, scope, existence)))
+            .DeclareMember("outputs", null, () =>
+                handle["module"]!.Data is ArmModuleEvaluator module ? new(module.Outputs) : handle["module"]!
+            )
+            .DeclareMember("properties", null, () => Value.CreateMap(("outputs", new(wrappedOutputs))));
+    }
+
+    /// <summary>Evaluates a top-level property of a resource. For a module, also looks under <c>properties</c>.</summary>
+    private Value EvaluateBodyProperty(ArmResourceDeclaration resource, string key, BindingScope scope)
+    {
+        var property = resource.Body[key];
+        if (property is null && resource.IsModule)
+        {
+            property = (resource.Body["properties"]?.Value as ObjectExpression)?[key];
+        }
+
+        return property is null ? Value.Null : EvaluateProperty(property, scope);
+    }
+
+    private Value GetResourceGroupName(ArmResourceDeclaration resource, BindingScope scope)
+    {
+        var explicitGroup = EvaluateBodyProperty(resource, "resourceGroup", scope);
+        if (
+            (resource.IsModule || resource.IsExisting)
+            && EvaluateBodyProperty(resource, "scope", scope) is { IsObject: true } target
+        )
+        {
+            return explicitGroup.DefaultIfNull(FindMember(target, "name") ?? _call.ResourceGroupName);
+        }
+
+        return explicitGroup.DefaultIfNull(_call.ResourceGroupName);
+    }
+
+    private ArmModuleEvaluator CreateChildModule(ArmResourceDeclaration resource, BindingScope scope, UnknownValueInfo? existence)
+    {
+        var group = GetResourceGroupName(resource, scope);
+        var template = LoadModuleTemplate(resource, GetProperty) ?? new ArmTemplate(null);
+        var usesOuterScope =
+            resource.NestedTemplate is not null
+            && GetProperty("expressionEvaluationOptions")["scope"].Text?.ToLowerInvariant() != "inner"
+            && resource.SymbolicName.StartsWith('#');
+        var inputs = resource.ModuleSource is null
+            ? UnwrapJsonParameters(GetProperty("parameters"), Symbols)
+            : GetProperty("params");
+        var call = new ArmModuleCall(template, inputs, group)
+        {
+            Caller = this,
+            At = resource.At,
+            ExistenceUncertainty = existence,
+            OuterScope = usesOuterScope ? scope : null,
+        };
+        return new(_deployment, _sources, call);
+
+        Value GetProperty(string key) => EvaluateBodyProperty(resource, key, scope);
+    }
+
+    /// <summary>Returns a module's template, or reports a gap and returns null if it is unavailable or recursive.</summary>
+    private ArmTemplate? LoadModuleTemplate(ArmResourceDeclaration resource, Func<string, Value> getProperty)
+    {
+        var source = resource.ModuleSource
+            ?? Symbols.ReplacePlaceholders(
+                getProperty("templateLink")["relativePath"].DefaultIfNull(getProperty("templateLink")["uri"]).Text ?? "",
+                _ => ""
+            );
+        var template = resource.NestedTemplate
+            ?? PublicModuleCatalog.FindBicepModule(source)
+            ?? _sources.OpenTemplate(
+                resource.ModuleSource is null
+                    ? _sources.FindTemplatePath(source, _call.Template.Path!)
+                    : ResolveRelativePath(source),
+                Context
+            );
+        if (template is null)
+        {
+            if (getProperty("template")["resources"].Data is not System.Collections.ICollection { Count: 0 })
+            {
+                var displayName = PublicModuleCatalog.FormatSource(
+                    source == "" ? Symbols.GetDisplayName(getProperty("name").Text) : source
+                );
+                Context.AddGap(resource.At, $"the module '{displayName}' is not in the scanned files", deploys: true);
+            }
+
+            return null;
+        }
+
+        if (IsInCallChain(template))
+        {
+            Context.AddGap(resource.At, "a module calls itself", GapKind.Error);
+            return null;
+        }
+
+        return template;
+    }
+
+    private bool IsInCallChain(ArmTemplate template) =>
+        ReferenceEquals(_call.Template, template) || _call.Caller?.IsInCallChain(template) == true;
+}

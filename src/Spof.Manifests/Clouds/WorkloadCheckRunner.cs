@@ -1,0 +1,77 @@
+using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Kubernetes;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Clouds;
+
+/// <summary>Runs the catalog checks on Kubernetes and Compose workloads, if the user has enabled them.</summary>
+internal static class WorkloadCheckRunner
+{
+    public static WorkloadDeclaration AddKubernetesChecks(
+        WorkloadDeclaration workload,
+        YamlNode source,
+        YamlNode pod,
+        KubernetesObjectSet objects,
+        ManifestScanContext reading
+    )
+    {
+        if (!reading.AreWorkloadChecksEnabled)
+        {
+            return workload;
+        }
+
+        var service = objects.Find("Service", workload.Scope, source.Find("spec", "serviceName")?.Text ?? "");
+        return AddChecks(
+            "Kubernetes",
+            workload,
+            source,
+            reading,
+            ("pod", YamlValueConverter.Default.ToValue(pod)),
+            ("is_replicated", workload.Instances.Min > 1),
+            ("has_budget", workload.DisruptionBudget is not null),
+            ("is_scaled", workload.Instances.Max > workload.Instances.Min),
+            ("has_headless_service", service?.Spec?["clusterIP"]?.Text == "None")
+        );
+    }
+
+    public static WorkloadDeclaration AddComposeChecks(
+        WorkloadDeclaration workload,
+        YamlNode service,
+        ManifestScanContext reading
+    ) =>
+        reading.AreWorkloadChecksEnabled && workload.Role == WorkloadRole.Service
+            ? AddChecks("Compose", workload, service, reading, ("restarts", workload.Repair != SelfHealingPolicy.None))
+            : workload;
+
+    private static WorkloadDeclaration AddChecks(
+        string format,
+        WorkloadDeclaration workload,
+        YamlNode source,
+        ManifestScanContext reading,
+        params (string, Value)[] facts
+    )
+    {
+        var evaluation = new EvaluationContext(reading, new(), format, workload.At.At);
+        var resource = new CloudResource(
+            workload.Id,
+            workload.Id,
+            format,
+            workload.Name,
+            workload.At.At,
+            ValueOperations.MergeObjects([YamlValueConverter.Default.ToValue(source), Value.CreateMap(facts)])
+        );
+        evaluation.RunIsolated(null, () =>
+        {
+            var catalogResource = new CloudResourceIndex([resource], evaluation).Resources[0];
+            var checks = new CloudRedundancy(catalogResource, evaluation.Symbols).FailedChecks;
+            workload = workload with
+            {
+                FailedChecks = [.. checks.Select(check => check with { RuleId = ConceptCheck.WorkloadRuleId })],
+            };
+        });
+        reading.AddGaps(evaluation.Gaps);
+        return workload;
+    }
+}

@@ -1,0 +1,275 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Compose;
+
+/// <summary>Groups Compose files that are started together.</summary>
+/// <remarks>
+/// A folder's base file and its override, or the files listed in COMPOSE_FILE, form one group, together with the files in the
+/// folder whose services they call. Every other file is a variant. A variant forms its own group if it is complete and is merged
+/// over the base file otherwise. If it is still incomplete, it is skipped and reported as a gap.
+/// </remarks>
+internal sealed class ComposeFileGrouper(ManifestScanContext reading)
+{
+    private readonly ComposeCommandIndex _commands = new(reading.Files);
+    private readonly HashSet<string> _consumedFiles = new(StringComparer.Ordinal);
+
+    public List<ComposeGroup> CreateGroups(IReadOnlyList<ManifestFile> files)
+    {
+        var folders = files
+            .Select(f => (File: f, Name: ComposeFileName.Parse(f.Name) ?? ComposeFileName.ParseNonstandardName(f.Name)))
+            .GroupBy(f => f.File.Folder, StringComparer.Ordinal)
+            .OrderBy(g => g.Key, StringComparer.Ordinal);
+        var crossFolderGroups = files.Select(f => f.Folder).Distinct(StringComparer.Ordinal).Skip(1).Any()
+            ? CreateCrossFolderGroups()
+            : [];
+        var groups = new List<ComposeGroup>();
+        foreach (var folder in folders)
+        {
+            var ordered = folder.OrderBy(f => f.Name.Rank).ThenBy(f => f.File.Path, StringComparer.Ordinal).ToList();
+            reading.RunIsolated(ordered[0].File.Start, "merging the Compose files of a folder", () =>
+                AddGroupsForFolder(folder.Key, ordered, groups)
+            );
+        }
+
+        // A file that another file includes or extends belongs to that file's project.
+        groups.RemoveAll(g => _consumedFiles.Contains(g.Files[^1]) || _consumedFiles.Contains(g.Files[0]));
+        return [.. crossFolderGroups, .. groups];
+    }
+
+    /// <summary>
+    /// Creates groups for commands that merge files from several folders. The first file determines the project. Further commands
+    /// for the same folder become variants.
+    /// </summary>
+    private List<ComposeGroup> CreateCrossFolderGroups()
+    {
+        var groups = new List<ComposeGroup>();
+        foreach (var files in _commands.GetCrossFolderFileLists())
+        {
+            var folder = RepositoryPath.GetFolder(files[0]);
+            var variant = groups.Exists(g => g.Folder == folder) ? RepositoryPath.GetFolder(files[^1]).Replace('/', '-') : null;
+            var group = LoadGroup(folder, variant, files, reportGaps: false);
+            if (!group.Document.GetIncompleteServices().Any() && !group.Document.GetUndefinedServices().Any())
+            {
+                groups.Add(LoadGroup(folder, variant, files, reportGaps: true));
+                _consumedFiles.UnionWith(files);
+            }
+        }
+
+        return groups;
+    }
+
+    private void AddGroupsForFolder(
+        string folder,
+        List<(ManifestFile File, ComposeFileName Name)> files,
+        List<ComposeGroup> groups
+    )
+    {
+        var configuredFiles = ReadComposeFileVariable(folder);
+        var basePath = configuredFiles.FirstOrDefault()
+            ?? files.Where(f => f.Name is { Variant: null, IsOverride: false }).Select(f => f.File.Path).FirstOrDefault();
+        foreach (
+            var (file, _) in files.Where(f =>
+                f.Name is { Variant: null, IsOverride: false }
+                && f.File.Path != basePath
+                && !configuredFiles.Contains(f.File.Path)
+            )
+        )
+        {
+            reading.AddGap(
+                new Gap(file.Start, $"Compose: not used, because Compose prefers '{basePath}' in the same folder", GapKind.Note)
+            );
+        }
+
+        var pieces = files
+            .Where(f => f.Name is { Variant: not null, IsOverride: false } && !configuredFiles.Contains(f.File.Path))
+            .Select(f => LoadFragment(folder, f.Name, [f.File.Path, .. FindOverrideFile(files, f.Name.Variant)]))
+            .OrderBy(p => p.Name.Variant!.Length)
+            .ThenBy(p => p.Files[0], StringComparer.Ordinal)
+            .ToList();
+        List<string> baseFiles = basePath is null ? [] : [basePath];
+        if (basePath is not null)
+        {
+            var start = LoadFragment(
+                folder,
+                default,
+                configuredFiles.Count > 0 ? configuredFiles : [basePath, .. FindOverrideFile(files, null)]
+            );
+            var siblings = ExtractSiblings(start, pieces, isBase: true);
+            groups.Add(LoadGroup(folder, null, [.. start.Files, .. siblings.SelectMany(s => s.Files)], reportGaps: true));
+            baseFiles.AddRange(siblings.SelectMany(s => s.Files));
+        }
+        else
+        {
+            foreach (var path in FindOverrideFile(files, null))
+            {
+                reading.AddGap(
+                    new Gap(
+                        new SourcePosition(path, 1),
+                        "Compose: not used, because there is no readable file that it could override",
+                        GapKind.Note
+                    )
+                );
+            }
+
+            baseFiles.AddRange(AddGroupsWithoutBaseFile(folder, pieces, groups));
+        }
+
+        foreach (var piece in pieces.OrderBy(p => p.Files[0], StringComparer.Ordinal))
+        {
+            AddVariantGroup(folder, piece, baseFiles, groups);
+        }
+
+        ReportOrphanedOverrides(files);
+    }
+
+    private void ReportOrphanedOverrides(List<(ManifestFile File, ComposeFileName Name)> files)
+    {
+        var variants = files.Where(f => !f.Name.IsOverride).Select(f => f.Name.Variant).ToHashSet();
+        var orphans = files.Where(f => f.Name is { Variant: not null, IsOverride: true } && !variants.Contains(f.Name.Variant));
+        foreach (var (file, name) in orphans)
+        {
+            reading.AddGap(
+                new Gap(
+                    file.Start,
+                    $"Compose: not used, because there is no variant '{name.Variant}' that it could override",
+                    GapKind.Note
+                )
+            );
+        }
+    }
+
+    /// <summary>
+    /// Adds the groups of a folder that has no default Compose file. The main group is the first file that has related files, or
+    /// for which all other files are alternatives.
+    /// </summary>
+    /// <returns>The files of the main group, or an empty list if there is no main group.</returns>
+    private IReadOnlyList<string> AddGroupsWithoutBaseFile(string folder, List<ComposeFragment> pieces, List<ComposeGroup> groups)
+    {
+        IReadOnlyList<string> mainFiles = [];
+        foreach (var start in pieces.Where(p => p.IsComplete).ToList())
+        {
+            if (!pieces.Contains(start))
+            {
+                continue;
+            }
+
+            var siblings = ExtractSiblings(start, pieces, isBase: false);
+            var hasOnlyAlternatives =
+                ComposeFileName.Parse(RepositoryPath.GetFileName(start.Files[0])) is null
+                && pieces.TrueForAll(p => p == start || p.IsAlternativeOf(start) || !p.IsComplete);
+            if (siblings.Count == 0 && (!hasOnlyAlternatives || mainFiles.Count > 0))
+            {
+                continue;
+            }
+
+            pieces.Remove(start);
+            string[] files = [.. start.Files, .. siblings.SelectMany(s => s.Files)];
+            groups.Add(LoadGroup(folder, mainFiles.Count == 0 ? null : start.Name.Variant, files, reportGaps: true));
+            mainFiles = mainFiles.Count == 0 ? files : mainFiles;
+        }
+
+        return mainFiles;
+    }
+
+    private List<ComposeFragment> ExtractSiblings(ComposeFragment start, List<ComposeFragment> pieces, bool isBase)
+    {
+        var siblings = ComposeSiblingFinder.FindSiblings(
+            start,
+            [.. pieces.Where(p => p.IsComplete && p != start)],
+            isBase,
+            _commands
+        );
+        pieces.RemoveAll(siblings.Contains);
+        return siblings;
+    }
+
+    private ComposeFragment LoadFragment(string folder, ComposeFileName name, IReadOnlyList<string> paths) =>
+        new(name, paths, LoadGroup(folder, name.Variant, paths, reportGaps: false).Document);
+
+    /// <summary>Returns the files listed in COMPOSE_FILE, or an empty list if it is unset or lists a missing file.</summary>
+    private List<string> ReadComposeFileVariable(string folder)
+    {
+        var variables = new ComposeVariables(reading);
+        variables.LoadProjectVariables(folder);
+        if (variables.Find("COMPOSE_FILE", folder) is not { IsKnown: true, Text: { Length: > 0 } text })
+        {
+            return [];
+        }
+
+        var paths = text.Split([':', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(p => RepositoryPath.Resolve(folder, p))
+            .ToList();
+        return paths.TrueForAll(p => p is not null && reading.Files.Contains(p)) ? [.. paths.OfType<string>()] : [];
+    }
+
+    private void AddVariantGroup(string folder, ComposeFragment piece, List<string> baseFiles, List<ComposeGroup> groups)
+    {
+        var variant = piece.Name.Variant;
+        var at = new SourcePosition(piece.Files[0], 1);
+        var standalone = LoadGroup(
+            folder,
+            variant,
+            _commands.FindFileListEndingWith(piece.Files[0]) ?? piece.Files,
+            reportGaps: false
+        );
+        if (!standalone.Document.GetIncompleteServices().Any() && !standalone.Document.GetUndefinedServices().Any())
+        {
+            groups.Add(LoadGroup(folder, variant, standalone.Files, reportGaps: true));
+            return;
+        }
+
+        if (baseFiles.Count == 0)
+        {
+            reading.AddGap(
+                new Gap(
+                    at,
+                    $"Compose: not used; {DescribeMissingService(standalone.Document)}, and the folder has no readable base file",
+                    GapKind.Note
+                )
+            );
+            return;
+        }
+
+        var merged = LoadGroup(folder, variant, [.. baseFiles, .. piece.Files], reportGaps: false);
+        if (merged.Document.GetIncompleteServices().Any() || merged.Document.GetUndefinedServices().Any())
+        {
+            reading.AddGap(
+                new Gap(
+                    at,
+                    $"Compose: not used; merged with '{baseFiles[0]}', {DescribeMissingService(merged.Document)}",
+                    GapKind.Note
+                )
+            );
+            return;
+        }
+
+        groups.Add(LoadGroup(folder, variant, merged.Files, reportGaps: true));
+    }
+
+    private ComposeGroup LoadGroup(string folder, string? variant, IReadOnlyList<string> paths, bool reportGaps)
+    {
+        var variables = new ComposeVariables(reading);
+        var loader = new ComposeLoader(reading, variables, reportGaps ? reading.AddGap : _ => { });
+        var document = loader.Load(paths);
+        if (reportGaps)
+        {
+            _consumedFiles.UnionWith(loader.ReferencedFiles);
+        }
+
+        return new ComposeGroup(folder, variant, paths, document) { Variables = variables };
+    }
+
+    private static IReadOnlyList<string> FindOverrideFile(
+        List<(ManifestFile File, ComposeFileName Name)> files,
+        string? variant
+    ) => [.. files.Where(f => f.Name.IsOverride && f.Name.Variant == variant).Select(f => f.File.Path).Take(1)];
+
+    private static string DescribeMissingService(ComposeDocument document)
+    {
+        var incomplete = document.GetIncompleteServices().ToList();
+        return incomplete.Count > 0
+            ? $"service '{incomplete[0]}' has neither image nor build"
+            : $"service '{document.GetUndefinedServices().First()}' is required but not defined";
+    }
+}

@@ -1,0 +1,150 @@
+using Spof.Manifests.Containers;
+
+namespace Spof.Manifests.Compose;
+
+/// <summary>Converts a Compose service to a workload declaration that contains no unredacted values.</summary>
+internal static class ComposeWorkloadFactory
+{
+    public static WorkloadDeclaration CreateWorkload(
+        ComposeService service,
+        bool isJob,
+        IReadOnlyList<SourcePosition> definitions,
+        ComposeContext context
+    )
+    {
+        var isSwarm = IsSwarmService(service.Node);
+        var unknowns = service.Unknowns.ToList();
+        if (isSwarm)
+        {
+            unknowns.Add(new UnknownFact("host", "the service runs in a swarm whose nodes are not in the file", service.At));
+        }
+
+        if (service.Node["network_mode"] is { Text: "host" } mode)
+        {
+            unknowns.Add(
+                new UnknownFact(
+                    "published ports",
+                    "with network_mode host every port of the process is a port of the host",
+                    mode.At
+                )
+            );
+        }
+
+        var role = isJob ? WorkloadRole.Job : WorkloadRole.Service;
+        var updateStyle = isSwarm ? GetSwarmUpdateStyle(service.Node) : UpdateStyle.AllAtOnce;
+
+        // Swarm reschedules a task on another node, but a host volume stays on the failed node.
+        var relocation =
+            isSwarm && !service.Mounts.Any(m => m.Volume.Kind == VolumeKind.Host)
+                ? RelocationPolicy.Elsewhere
+                : RelocationPolicy.None;
+        return new WorkloadDeclaration
+        {
+            Id = service.Id,
+            Name = service.Name,
+            Scope = context.ProjectName,
+            SourceKind = "service",
+            Role = role,
+            Instances = service.Instances,
+            InstancesAt = service.InstancesAt,
+            Containers = [CreateContainer(service, context)],
+            Placement = isSwarm
+                ? new PlacementDeclaration()
+                : new PlacementDeclaration
+                {
+                    Host = context.ProjectName,
+                    Restrictions =
+                    [
+                        new PlacementRestriction(
+                            FailureDomainKind.Host,
+                            ComposeContext.CreateEvidence(service.At, $"{service.Name}:")
+                        ),
+                    ],
+                },
+            Update = updateStyle,
+            Repair = GetRestartBehavior(service.Node, isSwarm),
+            Relocation = relocation,
+            Volumes =
+            [
+                .. service.Mounts.Select(m =>
+                    m.Volume with
+                    {
+                        IsPerInstance = m.Volume.Kind == VolumeKind.Host && isSwarm && !IsPinnedToOneNode(service.Node),
+                    }
+                ),
+            ],
+            Configuration = [.. service.Environment.Files],
+            DependsOn = [.. service.DependsOn],
+            At = ComposeContext.CreateEvidence(service.At, $"{service.Name}:"),
+            Variants =
+            [
+                .. definitions.Where(d => d != service.At).Select(d => ComposeContext.CreateEvidence(d, $"{service.Name}:")),
+            ],
+            Unknowns = [.. unknowns],
+        };
+    }
+
+    /// <summary>Determines whether a service uses settings that only Docker Swarm supports.</summary>
+    public static bool IsSwarmService(YamlNode service) =>
+        service.Find("deploy", "placement") is { IsNull: false }
+        || service.Find("deploy", "mode")?.Text is "global" or "global-job";
+
+    private static bool IsPinnedToOneNode(YamlNode service) =>
+        (service.Find("deploy", "placement", "constraints")?.Items ?? []).Any(rule =>
+            rule.Text?.Split("==", StringSplitOptions.TrimEntries) is ["node.hostname" or "node.id", _]
+        );
+
+    private static ContainerDeclaration CreateContainer(ComposeService service, ComposeContext context)
+    {
+        var ports = ComposePortReader.ReadContainerPorts(service.Node, context);
+        ports.UnionWith(service.Build.StageAndAncestors.SelectMany(s => s.ExposedPorts));
+        return new ContainerDeclaration
+        {
+            Name = service.Name,
+            Image = service.Image?.Text,
+            ImageAt = service.ImageAt,
+            Build = service.Build.Declaration,
+            Ports = [.. ports],
+            Environment = [.. service.Environment.ToSettings(), .. ReadCommandLineSettings(service)],
+            Arguments = CommandLineRedactor.RedactArguments(service.CommandLine),
+            // No probes are declared: without Swarm, a health check only delays dependent services and never causes a restart.
+            Resources = ComposeResourceReader.ReadResources(service.Node, context),
+        };
+    }
+
+    private static IEnumerable<Setting> ReadCommandLineSettings(ComposeService service)
+    {
+        foreach (var (key, value, _) in CommandLineSettings.ParseSettings(service.CommandLine))
+        {
+            var at = ComposeContext.CreateEvidence(service.CommandLineAt, $"argument {key}");
+            yield return value.Contains("${", StringComparison.Ordinal)
+                ? SettingFactory.CreateUnknown(key, "a variable on the command line is not set", [at])
+                : SettingFactory.Create(key, value, [at]);
+        }
+    }
+
+    private static SelfHealingPolicy GetRestartBehavior(YamlNode service, bool isSwarm)
+    {
+        var condition = service.Find("deploy", "restart_policy", "condition")?.Text;
+        if (service["restart"]?.Text is { } restart && !isSwarm)
+        {
+            var restarts = restart is "always" or "unless-stopped" || restart.StartsWith("on-failure", StringComparison.Ordinal);
+            return restarts ? SelfHealingPolicy.OnExit : SelfHealingPolicy.None;
+        }
+
+        if (isSwarm)
+        {
+            return condition == "none" ? SelfHealingPolicy.None : SelfHealingPolicy.OnExitOrUnhealthy;
+        }
+
+        return
+            condition is "any" or "on-failure"
+            || (condition is null && service.Find("deploy", "restart_policy") is { IsNull: false })
+            ? SelfHealingPolicy.OnExit
+            : SelfHealingPolicy.None;
+    }
+
+    // Swarm updates tasks one at a time, unless a parallelism of 0 requests all at once.
+    private static UpdateStyle GetSwarmUpdateStyle(YamlNode service) =>
+        service.Find("deploy", "update_config", "parallelism")?.IntegerValue == 0 ? UpdateStyle.AllAtOnce : UpdateStyle.Rolling;
+}

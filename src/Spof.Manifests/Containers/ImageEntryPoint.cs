@@ -1,0 +1,150 @@
+namespace Spof.Manifests.Containers;
+
+/// <summary>Describes the program that an image built from a Dockerfile starts.</summary>
+/// <param name="EntryAssembly">The .NET assembly name without extension, or null if it cannot be determined.</param>
+/// <param name="ProjectFiles">The projects that are published into the image, relative to the scanned root.</param>
+/// <param name="Command">The words of the entry point, followed by those of the command.</param>
+/// <param name="At">The location of the entry point.</param>
+internal sealed record ImageEntryPoint(
+    string? EntryAssembly,
+    ImmutableArray<string> ProjectFiles,
+    ImmutableArray<string> Command,
+    SourcePosition? At
+)
+{
+    private static readonly string[] ScriptExtensions =
+    [
+        ".sh",
+        ".bash",
+        ".py",
+        ".js",
+        ".mjs",
+        ".ts",
+        ".rb",
+        ".pl",
+        ".php",
+        ".jar",
+        ".bat",
+        ".cmd",
+        ".ps1",
+    ];
+
+    /// <summary>Determines the entry point of the image that a stage produces.</summary>
+    /// <param name="dockerfile">The Dockerfile.</param>
+    /// <param name="stage">The stage that is built.</param>
+    /// <param name="context">The build context, relative to the scanned root.</param>
+    public static ImageEntryPoint FromStage(Dockerfile dockerfile, DockerfileStage stage, string context)
+    {
+        var projects = PublishedProjects.FromStage(dockerfile, stage, context);
+        var (entry, command) = GetEffectiveCommands(dockerfile, stage);
+        var start = entry is { Words.IsEmpty: false } ? entry : command;
+        if (start is null)
+        {
+            return new ImageEntryPoint(null, projects.Files, [], null);
+        }
+
+        var words = start.Words;
+        if (entry is { Words.IsEmpty: false, IsShellForm: false } && command is not null)
+        {
+            // Only the exec form of ENTRYPOINT receives CMD as its arguments.
+            words = words.AddRange(command.Words);
+        }
+        var assembly = FindEntryAssembly(words, projects.UsesDotnet || HasDotnetBaseImage(dockerfile, stage));
+        return new ImageEntryPoint(assembly, projects.Files, words, start.At);
+    }
+
+    /// <summary>
+    /// Returns the name of the .NET assembly that a command line starts, or null if there is none or it is unknown.
+    /// </summary>
+    /// <param name="words">The words of the command line.</param>
+    /// <param name="isDotnetImage">Whether the image is known to contain .NET, so that an executable may be a .NET app.</param>
+    public static string? FindEntryAssembly(ImmutableArray<string> words, bool isDotnetImage)
+    {
+        var flat = SplitNestedCommands(words);
+        for (var i = 0; i < flat.Count; i++)
+        {
+            if (
+                !GetFileName(flat[i]).Equals("dotnet", StringComparison.OrdinalIgnoreCase)
+                && !GetFileName(flat[i]).Equals("dotnet.exe", StringComparison.OrdinalIgnoreCase)
+            )
+            {
+                continue;
+            }
+
+            for (var j = i + 1; j < flat.Count && !CommandLineTokenizer.IsCommandSeparator(flat[j]); j++)
+            {
+                if (flat[j].EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
+                {
+                    return GetLiteralNameOrNull(GetFileName(flat[j])[..^4]);
+                }
+            }
+
+            return null;
+        }
+
+        if (flat.Count == 0)
+        {
+            return null;
+        }
+
+        var first = flat[0] == "exec" && flat.Count > 1 ? flat[1] : flat[0];
+        if (first.EndsWith(".exe", StringComparison.OrdinalIgnoreCase))
+        {
+            return isDotnetImage ? GetLiteralNameOrNull(GetFileName(first)[..^4]) : null;
+        }
+
+        var isLocal = first.StartsWith("./", StringComparison.Ordinal) || first.StartsWith("/app/", StringComparison.Ordinal);
+        return isDotnetImage && isLocal && !ScriptExtensions.Any(e => first.EndsWith(e, StringComparison.OrdinalIgnoreCase))
+            ? GetLiteralNameOrNull(GetFileName(first))
+            : null;
+    }
+
+    private static (DockerfileCommand? Entry, DockerfileCommand? Command) GetEffectiveCommands(
+        Dockerfile dockerfile,
+        DockerfileStage stage
+    )
+    {
+        DockerfileCommand? command = null;
+        foreach (var ancestor in dockerfile.GetStageAndAncestors(stage))
+        {
+            command ??= ancestor.Command;
+            if (ancestor.EntryPoint is { } entry)
+            {
+                return (entry, command);
+            }
+        }
+
+        return (null, command);
+    }
+
+    private static bool HasDotnetBaseImage(Dockerfile dockerfile, DockerfileStage stage)
+    {
+        var image = dockerfile.GetStageAndAncestors(stage).Last().BaseImage;
+        return image.Contains("dotnet", StringComparison.OrdinalIgnoreCase)
+            || image.Contains("aspnet", StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>Splits the words that contain a whole command line, as in <c>sh -c "…"</c>.</summary>
+    private static List<string> SplitNestedCommands(ImmutableArray<string> words)
+    {
+        var flat = new List<string>();
+        foreach (var word in words)
+        {
+            if (word.Contains(' '))
+            {
+                flat.AddRange(CommandLineTokenizer.Split(word));
+            }
+            else
+            {
+                flat.Add(word);
+            }
+        }
+
+        return flat;
+    }
+
+    private static string GetFileName(string path) => path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
+
+    private static string? GetLiteralNameOrNull(string name) =>
+        name.Length == 0 || name.AsSpan().IndexOfAny("$*%`{") >= 0 ? null : name;
+}

@@ -1,0 +1,176 @@
+using Spof.Manifests.Proxies;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+using Spof.Text;
+
+namespace Spof.Manifests.Dapr;
+
+/// <summary>Reads the components, subscriptions and resiliency policies that a Dapr sidecar loads.</summary>
+/// <param name="documents">The Dapr resources, from a cluster or from files.</param>
+/// <param name="resolveReference">Resolves a metadata item that references a secret or variable. Returns null if it is not found.</param>
+internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func<YamlNode, string?> resolveReference)
+{
+    public const string ApiGroup = "dapr.io";
+
+    public static string[] ResourceKinds { get; } = ["Component", "HTTPEndpoint", "Subscription", "Resiliency"];
+
+    /// <summary>
+    /// Loads resources from files. Secrets are resolved from the sidecar's variables, then from the other files.
+    /// </summary>
+    public static DaprResourceReader FromFiles(
+        IEnumerable<string> paths,
+        Func<string, string?> getVariable,
+        ManifestScanContext reading
+    )
+    {
+        var documents = paths
+            .Distinct()
+            .Where(path => ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path))
+            .SelectMany(path => reading.Files.Open(path)?.Yaml.Documents ?? [])
+            .ToLookup(document => document["apiVersion"]?.Text?.StartsWith(ApiGroup, StringComparison.Ordinal) == true);
+        return new([.. documents[true]], ResolveSecret);
+
+        string? ResolveSecret(YamlNode item)
+        {
+            if ((item["envRef"] ?? item.Find("secretKeyRef", "name"))?.Text is not { } name)
+            {
+                return null;
+            }
+
+            return getVariable(name)
+                ?? documents[false]
+                    .Select(secrets => (secrets[name] ?? secrets.Find(name.Split(':', '.')))?.Text)
+                    .FirstOrDefault(text => text is not null);
+        }
+    }
+
+    public DaprSidecar CreateSidecar(string appId, Evidence at)
+    {
+        var resourcesByKind = documents
+            .Where(d => !IsScoped(d) || d["scopes"]!.Items.Any(scope => scope.Text == appId))
+            .ToLookup(d => d["kind"]?.Text);
+        return new(Redaction.RedactText(appId), at)
+        {
+            Components =
+            [
+                .. resourcesByKind["Component"]
+                    .Concat(resourcesByKind["HTTPEndpoint"])
+                    .Select(ReadComponent)
+                    .DistinctBy(c => c.Name),
+            ],
+            Subscriptions = [.. resourcesByKind["Subscription"].SelectMany(ReadSubscriptions)],
+            Policies = resourcesByKind["Resiliency"]
+                .SelectMany(ReadPolicies)
+                .DistinctBy(policy => policy.Key)
+                .ToImmutableDictionary(),
+        };
+    }
+
+    private static bool IsScoped(YamlNode resource) => resource["scopes"]?.Items.Count > 0;
+
+    private static string GetRedactedText(YamlNode? node) => Redaction.RedactText(node?.Text ?? "");
+
+    private static Evidence CreateEvidence(YamlNode resource) =>
+        new(
+            EvidenceLayer.Manifest,
+            resource["kind"]!.At,
+            $"{resource["kind"]!.Text} {GetRedactedText(resource.Find("metadata", "name"))}"
+        );
+
+    private static IEnumerable<DaprSubscription> ReadSubscriptions(YamlNode resource) =>
+        from route in (resource.Find("spec", "routes", "rules")?.Items ?? [])
+            .Select(rule => rule["path"])
+            .Append(resource.Find("spec", "route") ?? resource.Find("spec", "routes", "default"))
+        where route is not null
+        select new DaprSubscription(
+            GetRedactedText(resource.Find("spec", "pubsubname")),
+            GetRedactedText(resource.Find("spec", "topic")),
+            GetRedactedText(route),
+            CreateEvidence(resource)
+        );
+
+    private static IEnumerable<KeyValuePair<string, Resilience>> ReadPolicies(YamlNode resource) =>
+        from kind in new[]
+        {
+            (Key: "apps", Defaults: new[] { "App", "" }),
+            ("actors", ["Actor", ""]),
+            ("components", ["ComponentOutbound", "Component", ""]),
+        }
+        from target in (resource.Find("spec", "targets", kind.Key)?.Entries ?? [])
+            .Select(e => (Name: e.Key, Names: (YamlNode?)(e.Value["outbound"] ?? e.Value)))
+            .Append((Name: "", Names: null))
+        let policy = ResolveResilience(resource, target.Names, kind.Defaults)
+        where policy is not { HasRetry: false, HasTimeout: false, HasCircuitBreaker: false }
+        select KeyValuePair.Create($"{kind.Key}/{target.Name}", policy);
+
+    /// <summary>
+    /// Resolves each policy kind to the policy that a target names, or else to the most specific default. A retry policy without
+    /// a maximum retries indefinitely.
+    /// </summary>
+    private static Resilience ResolveResilience(YamlNode resource, YamlNode? policyNames, string[] defaultScopes)
+    {
+        var retry = FindPolicy("retries", "retry", "Retry");
+        var seconds = ProxyDurationParser.ParseSeconds(FindPolicy("timeouts", "timeout", "Timeout")?.Text);
+        int? retries = 0;
+        if (retry is not null)
+        {
+            retries = retry["maxRetries"]?.IntegerValue is >= 0 and var maxRetries ? maxRetries : null;
+        }
+        return new()
+        {
+            HasRetry = retries != 0,
+            Retries = retries,
+            HasTimeout = seconds is not null,
+            TimeoutSeconds = seconds,
+            TotalSeconds = seconds * (retries + 1.0),
+            HasCircuitBreaker = FindPolicy("circuitBreakers", "circuitBreaker", "CircuitBreaker") is not null,
+            Evidence = [CreateEvidence(resource)],
+        };
+
+        YamlNode? FindPolicy(string section, string key, string policyKind) =>
+            defaultScopes
+                .Select(scope => $"Default{scope}{policyKind}Policy")
+                .Prepend(policyNames?[key]?.Text ?? "")
+                .Select(name => resource.Find("spec", "policies", section, name))
+                .FirstOrDefault(found => found is not null);
+    }
+
+    private DaprComponent ReadComponent(YamlNode resource)
+    {
+        var (name, spec) = (GetRedactedText(resource.Find("metadata", "name")), resource["spec"]);
+        var metadata = (spec?["metadata"]?.Items ?? [])
+            .Select(item => CreateSetting(GetRedactedText(item["name"]), item["value"], item))
+            .Concat(spec?["baseUrl"] is { } url ? [CreateSetting("baseUrl", url, url)] : []);
+        return DaprComponentFactory.Create(
+            name,
+            GetRedactedText(spec?["type"]),
+            [.. metadata],
+            CreateEvidence(resource),
+            spec?["ignoreErrors"]?.BooleanValue == true
+        ) with
+        {
+            IsScoped = IsScoped(resource),
+        };
+
+        Setting CreateSetting(string key, YamlNode? value, YamlNode item)
+        {
+            var setting = (value?.Text ?? resolveReference(item)) is { } text
+                ? SettingFactory.Create(
+                    key,
+                    DaprComponentFactory.ToDotNetAddress(text),
+                    [],
+                    isSecret: value is null,
+                    isPartial: value is EvaluatedScalar { Unknown: not null }
+                )
+                : SettingFactory.CreateUnknown(
+                    key,
+                    $"'{key}' of the component '{name}' is a secret that is not in the scanned files",
+                    []
+                );
+            return setting with
+            {
+                Evidence = [new(EvidenceLayer.Manifest, (value ?? item).At, $"{name}: {key} = {setting.Display}")],
+            };
+        }
+    }
+}

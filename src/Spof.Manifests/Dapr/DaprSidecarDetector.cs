@@ -1,0 +1,159 @@
+using Spof.Manifests.Clouds;
+using Spof.Manifests.Compose;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Dapr;
+
+/// <summary>Finds Dapr sidecars and control plane services among workloads.</summary>
+internal static class DaprSidecarDetector
+{
+    private static readonly string[] ControlPlaneServices =
+    [
+        DaprSidecar.Placement,
+        DaprSidecar.Scheduler,
+        DaprSidecar.Sentry,
+        DaprSidecar.Operator,
+    ];
+
+    /// <summary>
+    /// Returns the sidecar of a pod, or null if the pod does not enable Dapr. A resource is often defined both for the cluster
+    /// and for local development. The cluster definition nearest to the pod is used.
+    /// </summary>
+    public static DaprSidecar? FindPodSidecar(
+        KubernetesObject source,
+        YamlNode? annotations,
+        KubernetesObjectSet objects,
+        ConfigurationValueLookup values
+    )
+    {
+        if (
+            annotations?["dapr.io/enabled"] is not { } enabled
+            || enabled.Text?.ToLowerInvariant() is not ("true" or "y" or "yes" or "on" or "1")
+        )
+        {
+            return null;
+        }
+
+        var resources = DaprResourceReader
+            .ResourceKinds.SelectMany(objects.GetByKind)
+            .SelectMany(o => o.Variants.Prepend(o))
+            .Where(o =>
+                o.Namespace == source.Namespace
+                || o.Node.Find("metadata", "namespace") is null
+                || source.Node.Find("metadata", "namespace") is null
+            )
+            .GroupBy(
+                o => (o.Kind, o.Name),
+                (_, same) =>
+                    CloudRootModule
+                        .FindNearest(
+                            same.GroupBy(o => TargetsLocalhost(o.Node)).MinBy(g => g.Key)!,
+                            o => o.At.Path,
+                            source.At.Path
+                        )
+                        .MaxBy(o => o.Namespace == source.Namespace)!
+                        .Node
+            );
+        return new DaprResourceReader([.. resources], item =>
+            item["secretKeyRef"] is not { } secret
+                ? null
+                : values
+                    .GetValues("Secret", source.Namespace, secret["name"]?.Text ?? "")
+                    ?.FirstOrDefault(value => value.Key == (secret["key"] ?? secret["name"])!.Text)
+                    ?.Text
+        ).CreateSidecar(
+            annotations["dapr.io/app-id"]?.Text ?? source.Name,
+            new(EvidenceLayer.Manifest, enabled.At, "dapr.io/enabled")
+        );
+    }
+
+    /// <summary>
+    /// Returns the sidecars of a Compose project by the workload ID of their application. In Compose, a sidecar is a separate
+    /// service that shares the application's network or is configured with its host name.
+    /// </summary>
+    public static Dictionary<string, DaprSidecar> FindComposeSidecars(
+        IEnumerable<(ComposeService Service, ContainerView View)> services,
+        ComposeContext context,
+        ManifestScanContext reading
+    )
+    {
+        var sidecars = new Dictionary<string, DaprSidecar>();
+        foreach (var (service, view) in services)
+        {
+            var isSidecar = view.ImageName == "daprd" || view.HasCommandWord("daprd");
+            if (!isSidecar || GetOptionValue(view, "app-id") is not { } appId)
+            {
+                continue;
+            }
+
+            var applicationService = service.Node["network_mode"]?.Text?.Split("service:") is ["", var networkOwner]
+                ? networkOwner
+                : GetOptionValue(view, "app-channel-address") ?? appId;
+            var resourcesPath = GetOptionValue(view, "resources-path") ?? GetOptionValue(view, "components-path");
+            var resourcesFolder = "/" + resourcesPath?.TrimStart('.').Trim('/') + "/";
+            var sidecar = DaprResourceReader
+                .FromFiles(FindMountedFiles(service, resourcesFolder, reading), view.GetVariableValue, reading)
+                .CreateSidecar(appId, ComposeContext.CreateEvidence(service.At, $"{service.Name}:"));
+            sidecars.TryAdd(context.GetServiceId(applicationService), sidecar with { WorkloadId = service.Id });
+        }
+
+        return sidecars;
+    }
+
+    /// <summary>Returns the repository files that a service mounts under a folder of its container.</summary>
+    private static IEnumerable<string> FindMountedFiles(
+        ComposeService service,
+        string containerFolder,
+        ManifestScanContext reading
+    ) =>
+        from mount in service.Mounts
+        where mount.Source is not null
+        from path in reading.Files.GetPathsInFolder(mount.Source!).Append(mount.Source!)
+        let containerPath = $"{mount.Target.TrimEnd('/')}/{path[mount.Source!.Length..].TrimStart('/')}"
+        where containerPath.StartsWith(containerFolder, StringComparison.Ordinal)
+        select path;
+
+    /// <summary>
+    /// Marks a Dapr control plane workload as a coordination service and returns other workloads unchanged. The placement and
+    /// scheduler services require a quorum.
+    /// </summary>
+    public static WorkloadDeclaration ClassifyControlPlaneWorkload(WorkloadDeclaration workload)
+    {
+        if (workload.Containers is not [{ Image: { } image } container, ..] || !image.Contains("dapr", StringComparison.Ordinal))
+        {
+            return workload;
+        }
+
+        var programNames = container.Arguments.Take(1).Append(ImageName.GetShortName(image));
+        if (
+            Array.Find(ControlPlaneServices, service =>
+                programNames.Any(name => service == "Dapr " + RepositoryPath.GetFileName(name))
+            )
+            is not { } technology
+        )
+        {
+            return workload;
+        }
+
+        var style = technology is DaprSidecar.Placement or DaprSidecar.Scheduler
+            ? ReplicationStyle.Quorum
+            : ReplicationStyle.MultiPrimary;
+        return workload with
+        {
+            Kind = ComponentKind.Coordination,
+            Technology = technology,
+            InstanceFix = new("Run each Dapr control plane service with three replicas: set 'global.ha.enabled' in its chart."),
+            Replication = workload.Instances.Max == 1 ? null : new() { Style = style, Failover = Failover.Automatic },
+        };
+    }
+
+    private static bool TargetsLocalhost(YamlNode resource) =>
+        resource
+            .Find("spec", "metadata")
+            ?.Items.Any(item => item["value"]?.Text?.Contains("localhost", StringComparison.Ordinal) == true) == true;
+
+    private static string? GetOptionValue(ContainerView container, string name) =>
+        (container.FindOption("--" + name) ?? container.FindOption("-" + name))?.Value;
+}

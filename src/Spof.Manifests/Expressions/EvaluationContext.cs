@@ -1,0 +1,364 @@
+using System.Text.RegularExpressions;
+using Spof.Files;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Expressions;
+
+/// <summary>Holds the state of evaluating one deployment: unknown values, the remaining resource budget and gaps.</summary>
+/// <param name="reading">The current manifest scan.</param>
+/// <param name="symbols">The unknown values, shared by all deployments because they can reference each other.</param>
+/// <param name="format">The display name of the format.</param>
+/// <param name="start">The location at which the deployment begins.</param>
+internal sealed class EvaluationContext(
+    ManifestScanContext reading,
+    SymbolicValueTable symbols,
+    string format,
+    SourcePosition start
+)
+{
+    private const int MaxDepth = 2 * EvaluationBudget.MaxDepth;
+    private const int MaxPossibleValues = 8;
+    private const int FailureCostInSteps = 200;
+
+    private int _depth;
+
+    public string FormatName => format;
+
+    public SourcePosition StartPosition => start;
+
+    public SymbolicValueTable Symbols => symbols;
+
+    public ScannedFiles Files => reading.Files;
+
+    public EvaluationBudget Budget { get; } = reading.Files.Budget.CreateUnitBudget(start, format);
+
+    public SecretMasker Secrets => field ??= new(symbols, Budget);
+
+    public HashSet<Gap> Gaps { get; } = [];
+
+    /// <summary>The paths of the files that were opened.</summary>
+    public HashSet<string> OpenedPaths { get; } = [];
+
+    /// <summary>Opens a scanned file and records it as an input. Returns null if there is no such file.</summary>
+    public ManifestFile? OpenFile(string? path)
+    {
+        if (path is null || Files.Open(path) is not { } file)
+        {
+            return null;
+        }
+
+        OpenedPaths.Add(path);
+        reading.AddInput(path, format.ToLowerInvariant());
+        return file;
+    }
+
+    public void AddGap(SourcePosition? at, string reason, GapKind kind = GapKind.Unread, bool deploys = false) =>
+        Gaps.Add(CreateGap(at, reason, kind, deploys));
+
+    private Gap CreateGap(SourcePosition? at, string reason, GapKind kind, bool deploys) =>
+        new((at ?? start) with { ValuePosition = null }, $"{format}: {reason.TrimEnd('.')}.", kind)
+        {
+            Deploys = deploys || kind == GapKind.Error ? format : null,
+            Subject = GapSubject.Rendering,
+        };
+
+    /// <summary>Runs a step that declares resources. A failure is recorded as a gap and evaluation continues.</summary>
+    public void RunIsolated(SourcePosition? at, Action step)
+    {
+        var isOutermost = _depth == 0;
+        try
+        {
+            EvaluateWithDepthLimit(() =>
+            {
+                step();
+                return Value.Null;
+            });
+        }
+        catch (EvaluationException failure) when (isOutermost || !failure.IsFatal)
+        {
+            Gaps.Add(
+                Budget.MarkIfStopped(CreateGap(failure.Position ?? at, failure.Message, GapKind.Error, deploys: true), failure)
+            );
+        }
+        catch (RegexMatchTimeoutException)
+        {
+            Budget.Stop(ResourceMonitor.CpuTimeLimitName);
+        }
+        catch (Exception exception) when (exception is not EvaluationException && !InternalErrors.IsCancellation(exception))
+        {
+            reading.AddGap(InternalErrors.ToGap(exception, at ?? start, $"evaluating {format}"));
+        }
+    }
+
+    /// <summary>Computes a value. If that fails, records a gap and returns an unknown value.</summary>
+    public Value EvaluateOrUnknown(SourcePosition? at, Func<Value> compute)
+    {
+        try
+        {
+            return EvaluateWithDepthLimit(compute);
+        }
+        catch (EvaluationException failure) when (!failure.IsFatal)
+        {
+            Budget.Spend(FailureCostInSteps);
+            AddGap(failure.Position ?? at, failure.Message);
+            return symbols.GetOrCreateUnknown($"failure {at}", "it cannot be evaluated") with { At = at };
+        }
+    }
+
+    /// <summary>Computes a value, or returns null without recording a gap if that fails.</summary>
+    public Value? EvaluateOrNull(Func<Value?> compute)
+    {
+        try
+        {
+            return compute();
+        }
+        catch (EvaluationException failure) when (!failure.IsFatal)
+        {
+            Budget.Spend(FailureCostInSteps);
+            return null;
+        }
+    }
+
+    public Value EvaluateWithDepthLimit(Func<Value> compute)
+    {
+        Budget.Spend();
+        try
+        {
+            return ++_depth > MaxDepth ? throw EvaluationException.CreateDepthLimitExceeded() : compute();
+        }
+        finally
+        {
+            _depth--;
+        }
+    }
+
+    /// <summary>Creates the unknown value of an input that is not supplied. Its reason is reported only if it matters.</summary>
+    public Value CreateMissingInput(string kind, string name, SourcePosition? at) =>
+        symbols.GetOrCreateUnknown($"{start} {name}", $"{kind} '{name}' has no value", name) with
+        {
+            At = at,
+        };
+
+    /// <summary>
+    /// Calls a function. Unknown arguments make the result unknown, but a list, map or string with placeholders keeps its known
+    /// parts.
+    /// </summary>
+    /// <param name="name">The function name.</param>
+    /// <param name="arguments">The evaluated arguments.</param>
+    /// <param name="function">The implementation, which returns null if the function is not supported.</param>
+    /// <param name="isShallow">Whether the function ignores the contents of lists and maps.</param>
+    public Value ApplyFunction(string name, Value[] arguments, Func<Value[], Value?> function, bool isShallow = false)
+    {
+        var unknownArguments = Array.FindAll(arguments, a =>
+            (isShallow ? a.Unknown : Budget.SpendOnTraversal(a).FirstUnknown) is not null
+        );
+        if (
+            unknownArguments is [{ Unknown.PossibleValues: [_, ..] options } unknownArgument]
+            && EvaluateOrNull(() =>
+                options
+                    .Select(o => InvokeFunction([.. arguments.Select(a => ReferenceEquals(a, unknownArgument) ? o : a)]))
+                    .Aggregate((a, b) => MergeBranches(unknownArgument, a, b))
+            )
+                is { } mergedResult
+        )
+        {
+            return mergedResult with { At = unknownArgument.At };
+        }
+
+        var result = unknownArguments.Length == 0 ? InvokeFunction(arguments) : EvaluateOrNull(() => InvokeFunction(arguments));
+        if (unknownArguments is [var first, ..])
+        {
+            var reason = first.FirstUnknown!.Reason;
+            result =
+                result is not null && (result.IsList || result.IsObject || SymbolicValueTable.ContainsPlaceholder(result.Text))
+                    ? result with
+                    {
+                        Unknown = new(reason),
+                    }
+                    : symbols.GetOrCreateUnknown($"{name}({string.Join(',', arguments.Select(a => a.Text))}) {reason}", reason);
+        }
+
+        return result!.At is null && Array.Find(arguments, a => a.At is not null) is { } locatedArgument
+            ? result with
+            {
+                At = locatedArgument.At,
+            }
+            : result;
+
+        Value InvokeFunction(Value[] actualArguments)
+        {
+            try
+            {
+                var computed = Secrets.InvokeWithSecrets(actualArguments, function, isShallow)
+                    ?? symbols.GetOrCreateUnknown(
+                        $"{name}({string.Join(',', actualArguments.Select(a => a.Text))})",
+                        $"the function '{name}' is not evaluated"
+                    );
+                Budget.SpendOnText((computed.Data as string)?.Length ?? 0);
+                Budget.Spend((computed.Data as System.Collections.ICollection)?.Count ?? 0);
+                return computed;
+            }
+            catch (Exception wrong) when (IsInvalidArgumentException(wrong))
+            {
+                throw new EvaluationException($"'{name}' does not accept these arguments");
+            }
+        }
+    }
+
+    /// <summary>Determines whether an exception indicates that a function rejected its arguments.</summary>
+    public static bool IsInvalidArgumentException(Exception exception) =>
+        exception
+            is ArgumentException
+                or IndexOutOfRangeException
+                or FormatException
+                or ArithmeticException
+                or InvalidOperationException;
+
+    /// <summary>Evaluates a conditional. If the condition is unknown, merges the values of both branches.</summary>
+    public Value EvaluateConditional(Value condition, Func<Value> then, Func<Value> otherwise)
+    {
+        Value chosen;
+        if (condition.AsBoolean is { } truth)
+        {
+            chosen = truth ? then() : otherwise();
+        }
+        else if (EvaluateOrNull(then) is not { } thenValue)
+        {
+            chosen = otherwise();
+        }
+        else if (EvaluateOrNull(otherwise) is { } elseValue)
+        {
+            chosen = MergeBranches(condition, Budget.SpendOnTraversal(thenValue), Budget.SpendOnTraversal(elseValue));
+        }
+        else
+        {
+            chosen = thenValue;
+        }
+        return chosen.At is null ? chosen with { At = condition.At } : chosen;
+    }
+
+    /// <summary>Evaluates a short-circuiting OR if <paramref name="shortCircuitValue"/> is true, or an AND if it is false.</summary>
+    public Value EvaluateShortCircuit(bool shortCircuitValue, IEnumerable<Value> operands)
+    {
+        var result = (Value)!shortCircuitValue;
+        foreach (var operand in operands)
+        {
+            Budget.Spend();
+            if (operand.AsBoolean == shortCircuitValue)
+            {
+                return new(shortCircuitValue, operand.At);
+            }
+
+            result = operand.Unknown is not null ? operand : result with { At = result.At ?? operand.At };
+        }
+
+        return result;
+    }
+
+    /// <summary>Determines whether an unknown string is nonempty because it is partly known or is a resource attribute.</summary>
+    public bool IsKnownToBeNonEmpty(Value value) => value.IsOpaque && symbols.GetSingleSymbol(value) is not { ResourceKey: null };
+
+    public Value EvaluateEquality(Value one, Value other, Func<Value, Value, bool> equals)
+    {
+        if (one.IsOpaque && one.Text == other.Text)
+        {
+            return true;
+        }
+
+        if (DiffersFromNullOrEmpty(one, other) || DiffersFromNullOrEmpty(other, one))
+        {
+            return new(false, one.At);
+        }
+
+        return ApplyFunction("==", [one, other], a => equals(a[0], a[1]));
+    }
+
+    public Value Negate(Value operand) =>
+        operand.AsBoolean is { } truth ? new(!truth, operand.At) : symbols.GetUnknownMember(operand, "!");
+
+    public Value Join(string separator, IReadOnlyCollection<Value> parts)
+    {
+        Budget.SpendOnText(parts.Sum(part => (double)part.AsString.Length + separator.Length));
+        return string.Join(separator, parts.Select(part => part.AsString));
+    }
+
+    public Value Replace(string text, string oldValue, string newValue)
+    {
+        Budget.SpendOnSplit(text, oldValue);
+        return Join(newValue, Value.CreateList(text.Split(oldValue)).Items);
+    }
+
+    /// <summary>Parses a JSON or YAML string into a value.</summary>
+    /// <inheritdoc cref="SecretMasker.Decode" path="/param"/>
+    public Value Decode(Value text, bool isResource = false) =>
+        text.SerializedFrom ?? (symbols.GetSingleSymbol(text) is not null ? text : Secrets.Decode(text, Parse, isResource));
+
+    private Value Parse(Value text)
+    {
+        var source = text with
+        {
+            At = text.At?.ValuePosition ?? text.At,
+            Data = Budget.SpendOnTraversal(text).AsString.Replace('\t', ' '),
+        };
+        return Budget
+            .SpendOnTraversal(YamlValueConverter.Parse(source, Budget).FirstOrDefault(Value.Null))
+            .Copy(symbols.InferUnknownFromPlaceholders);
+    }
+
+    private HashSet<string> GetReferencedResources(Value text) =>
+        [.. symbols.FindSymbols(text.Text).Select(symbol => symbol.ResourceKey).OfType<string>()];
+
+    private bool DiffersFromNullOrEmpty(Value value, Value blank) =>
+        (blank.IsNull && (value.IsList || value.IsObject) && value.Unknown is null)
+        || (blank.Data is null or "" && IsKnownToBeNonEmpty(value));
+
+    /// <summary>Merges the values of both branches of a conditional whose condition is unknown.</summary>
+    private Value MergeBranches(Value condition, Value one, Value other)
+    {
+        var uncertainty = new UnknownValueInfo(condition.Unknown!.Reason);
+        if (
+            one.HasSameData(other)
+            || (GetReferencedResources(one) is { Count: > 0 } resources && resources.SetEquals(GetReferencedResources(other)))
+        )
+        {
+            return one.Unknown is null ? other : one;
+        }
+
+        if ((one.Map is not null || one.IsNull) && (other.Map is not null || other.IsNull))
+        {
+            var common = Value.CreateMap(
+                one.Entries.Keys.Union(other.Entries.Keys).Select(key => (key, MergeBranches(condition, one[key], other[key])))
+            );
+            return common with
+            {
+                Unknown =
+                    common.Entries.Count == Math.Min(one.Entries.Count, other.Entries.Count)
+                        ? one.Unknown ?? other.Unknown
+                        : uncertainty,
+            };
+        }
+
+        if (one.IsList || other.IsList)
+        {
+            return Value.CreateList(one.Items.UnionBy(other.Items, ValueOperations.GetEqualityKey)) with
+            {
+                Unknown = uncertainty,
+            };
+        }
+
+        Value[] options =
+        [
+            .. new[] { one, other }
+                .SelectMany(v => v.Unknown?.PossibleValues is [_, ..] known ? known : [v])
+                .DistinctBy(ValueOperations.GetEqualityKey),
+        ];
+        var canListOptions =
+            options.Length <= MaxPossibleValues && Array.TrueForAll(options, o => o.Unknown is null && !o.IsObject);
+        return symbols.GetOrCreateUnknown($"{condition.Text}?{one.Text}:{other.Text}", uncertainty.Reason) with
+        {
+            Unknown = uncertainty with { PossibleValues = canListOptions ? options : [] },
+            At = condition.At,
+        };
+    }
+}

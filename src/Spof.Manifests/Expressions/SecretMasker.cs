@@ -1,0 +1,182 @@
+using System.Diagnostics.CodeAnalysis;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Expressions;
+
+/// <summary>
+/// Keeps sensitive inputs, and everything computed from them, out of the values of a deployment. Each secret string is replaced
+/// by a placeholder, so no name, ID or message can contain it. Functions and conditions still receive the real string.
+/// </summary>
+/// <param name="symbols">The table that creates the placeholders.</param>
+/// <param name="budget">The budget that is charged for expanding placeholders.</param>
+internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget budget)
+{
+    /// <summary>The minimum length of a secret. Shorter inputs, such as a zone or a count, are not masked.</summary>
+    private const int MinSecretLength = 4;
+
+    /// <summary>The minimum length of a secret number. Shorter numbers are assumed to be counts or ports.</summary>
+    private const int MinSecretNumberLength = 6;
+
+    /// <summary>Replaces the known strings in a sensitive input with placeholders. Keys and Booleans are unchanged.</summary>
+    public Value Mask(Value input) =>
+        budget
+            .SpendOnTraversal(input)
+            .Copy(scalar =>
+                scalar.Unknown is null && Unmask(scalar.Text)?.Length >= MinSecretLength ? MaskScalar(scalar) : scalar
+            );
+
+    /// <summary>
+    /// Records that the strings in a value must be hidden in settings. They may still name resources and hosts.
+    /// </summary>
+    public Value RegisterSecretSettings(Value value) =>
+        budget
+            .SpendOnTraversal(value)
+            .Copy(scalar =>
+            {
+                if (scalar.Data is string { Length: >= MinSecretLength } secret && !bool.TryParse(secret, out _))
+                {
+                    symbols.SecretSettings.Add(secret);
+                }
+
+                return scalar;
+            });
+
+    /// <summary>Determines whether the text contains a string that <see cref="RegisterSecretSettings"/> recorded.</summary>
+    public bool ContainsSecretSetting(string text)
+    {
+        budget.Spend((long)symbols.SecretSettings.Count * (1 + (text.Length / 256)));
+        return symbols.SecretSettings.Any(secret => text.Contains(secret, StringComparison.OrdinalIgnoreCase));
+    }
+
+    /// <summary>Returns the unmasked text for a comparison or lookup. The result must not become a value or an output.</summary>
+    [return: NotNullIfNotNull(nameof(text))]
+    public string? Unmask(string? text)
+    {
+        if (!ContainsSecret(text))
+        {
+            return text;
+        }
+
+        budget.SpendOnText(symbols.FindSymbols(text).Sum(symbol => (double)(symbol.Secret?.Length ?? 0)));
+        return symbols.ExpandSecrets(text);
+    }
+
+    /// <summary>
+    /// Calls a function. If the arguments contain secrets, it runs twice: on the real strings and on the placeholders. The parts
+    /// on which both results agree do not depend on a secret and stay readable. All other parts of the result are masked.
+    /// </summary>
+    /// <param name="arguments">
+    /// The arguments. Unless the call is shallow, call <see cref="EvaluationBudget.SpendOnTraversal(Value)"/> on them first.
+    /// </param>
+    /// <param name="function">The implementation, which returns null if the function is not supported.</param>
+    /// <param name="isShallow">Whether the function ignores the contents of lists and maps, which then stay masked.</param>
+    public Value? InvokeWithSecrets(Value[] arguments, Func<Value[], Value?> function, bool isShallow = false)
+    {
+        if (!symbols.HasSecrets || !Array.Exists(arguments, a => isShallow ? ContainsSecret(a.Text) : ContainsSecret(a)))
+        {
+            return function(arguments);
+        }
+
+        var masked = TryCall(function, arguments);
+        Value[] revealed = Array.ConvertAll(arguments, a => isShallow && a.Text is null ? a : TransformStrings(a, Unmask));
+        var real = masked is null ? function(revealed) : TryCall(function, revealed);
+        return real is null
+            ? masked
+            : CombineResults(budget.SpendOnTraversal(masked ?? Value.Null), budget.SpendOnTraversal(real));
+    }
+
+    /// <summary>Parses a document. If the whole document is a secret, its scalars become secrets but its keys do not.</summary>
+    /// <param name="text">The JSON or YAML text.</param>
+    /// <param name="parse">The function that parses the text.</param>
+    /// <param name="isResource">Whether the text is part of a resource definition, whose names and hosts stay readable.</param>
+    public Value Decode(Value text, Func<Value, Value> parse, bool isResource)
+    {
+        if (text.Text?.Length != 2 || !ContainsSecret(text.Text))
+        {
+            return parse(text);
+        }
+
+        var document = parse(text with { Data = Unmask(text.Text) });
+        return isResource ? RegisterSecretSettings(document) : document.Copy(MaskScalar);
+    }
+
+    private static Value? TryCall(Func<Value[], Value?> function, Value[] arguments)
+    {
+        try
+        {
+            return function(arguments);
+        }
+        catch (Exception wrong)
+            when (wrong is EvaluationException { IsFatal: false } || EvaluationContext.IsInvalidArgumentException(wrong))
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Copies a value, applying a transformation to all of its keys and strings.</summary>
+    private static Value TransformStrings(Value value, Func<string, string> transform) =>
+        value.Data switch
+        {
+            string text => value with { Data = transform(text) },
+            ValueSet set => value with { Data = new ValueSet(set.Select(item => TransformStrings(item, transform))) },
+            List<Value> items => value with { Data = items.ConvertAll(item => TransformStrings(item, transform)) },
+            ValueMap map => value with
+            {
+                Data = Value.CreateMap(map.Select(e => (transform(e.Key), TransformStrings(e.Value, transform)))).Data,
+            },
+            _ => value,
+        };
+
+    private bool ContainsSecret([NotNullWhen(true)] string? text) =>
+        symbols.HasSecrets && symbols.FindSymbols(text).Any(symbol => symbol.Secret is not null);
+
+    private bool ContainsSecret(Value value) =>
+        ContainsSecret(value.Data as string)
+        || value.Map?.Any(e => ContainsSecret(e.Key) || ContainsSecret(e.Value)) == true
+        || (value.Data as List<Value>)?.Exists(ContainsSecret) == true;
+
+    private Value MaskScalar(Value scalar) =>
+        scalar.Data switch
+        {
+            string text when !bool.TryParse(text, out _) => scalar with
+            {
+                Data = symbols.MaskLiteralParts(Unmask(text)),
+                SerializedFrom = null,
+            },
+            long or double when scalar.AsString.Length >= MinSecretNumberLength => scalar with
+            {
+                Data = symbols.GetSecretPlaceholder(scalar.AsString),
+            },
+            _ => scalar,
+        };
+
+    private Value CombineResults(Value masked, Value real)
+    {
+        if (TransformStrings(masked, Unmask).HasSameData(TransformStrings(real, Unmask)))
+        {
+            return masked;
+        }
+
+        if (masked.Data is string known && real.Data is string text && ContainsSecret(known))
+        {
+            return masked with { Data = MaskDifferingPart(known, text) };
+        }
+
+        return TransformStrings(real.Copy(MaskScalar), symbols.MaskLiteralParts);
+    }
+
+    /// <summary>Masks all but the common prefix and suffix, such as the name in <c>lower("Orders-${secret}")</c>.</summary>
+    private string MaskDifferingPart(string masked, string real)
+    {
+        var start = masked.AsSpan().CommonPrefixLength(real);
+        start -= start > 0 && char.IsHighSurrogate(real[start - 1]) ? 1 : 0;
+        var length = 0;
+        while (length < Math.Min(masked.Length, real.Length) - start && masked[^(length + 1)] == real[^(length + 1)])
+        {
+            length++;
+        }
+
+        length -= length > 0 && char.IsLowSurrogate(real[^length]) ? 1 : 0;
+        return real[..start] + symbols.MaskLiteralParts(real[start..^length]) + real[^length..];
+    }
+}

@@ -1,0 +1,219 @@
+using System.Text;
+
+namespace Spof.Manifests.Kubernetes;
+
+/// <summary>
+/// Reads a container's environment variables from <c>envFrom</c> and then <c>env</c>. Later entries override earlier ones, and
+/// <c>$(NAME)</c> is expanded as the kubelet expands it.
+/// </summary>
+internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup configuration, KubernetesObjectSet objects, string ns)
+{
+    private readonly OrderedDictionary<string, ContainerVariable> _variables = new(StringComparer.Ordinal);
+    private readonly List<UnknownFact> _unknowns = [];
+
+    /// <summary>Returns the container's variables as settings, and an unknown for each missing <c>envFrom</c> source.</summary>
+    public (ImmutableArray<Setting> Settings, IReadOnlyList<UnknownFact> Unknowns) Read(YamlNode container)
+    {
+        foreach (var source in container["envFrom"]?.Items ?? [])
+        {
+            ReadEnvFromSource(source);
+        }
+
+        foreach (var entry in container["env"]?.Items ?? [])
+        {
+            if (entry["name"]?.Text is { } name)
+            {
+                _variables[name] = ReadEnvEntry(name, entry);
+            }
+        }
+
+        return ([.. _variables.Select(v => ToSetting(v.Key, v.Value))], _unknowns);
+    }
+
+    /// <summary>Returns the value of a variable, or null if it is unset, unknown or secret.</summary>
+    public string? GetNonSecretValue(string name) =>
+        _variables.TryGetValue(name, out var found) && !found.IsSecret ? found.Text : null;
+
+    /// <summary>Returns a variable for proxy and cluster detection, or null if it is not set. Secrets appear as unknown.</summary>
+    public EnvFiles.EnvVariable? Find(string name)
+    {
+        if (!_variables.TryGetValue(name, out var found))
+        {
+            return null;
+        }
+
+        return found is { IsSecret: false, Text: { } text }
+            ? new EnvFiles.EnvVariable(name, text, null, found.Evidence[0])
+            : new EnvFiles.EnvVariable(
+                name,
+                $"${{{name}}}",
+                $"the value of {name} is not in the scanned files",
+                found.Evidence[0]
+            );
+    }
+
+    private static Setting ToSetting(string name, ContainerVariable variable)
+    {
+        var setting = variable.Text is { } text
+            ? SettingFactory.Create(name, text, variable.Evidence, variable.IsSecret)
+            : SettingFactory.CreateUnknown(name, variable.UnknownReason ?? "the value is unknown", variable.Evidence);
+        return setting with { IsBulkImported = variable.IsFromEnvFrom };
+    }
+
+    private void ReadEnvFromSource(YamlNode source)
+    {
+        var prefix = source["prefix"]?.Text ?? "";
+        foreach (var (field, kind) in ((string, string)[])[("configMapRef", "ConfigMap"), ("secretRef", "Secret")])
+        {
+            if (source[field]?["name"] is not { Text: { } name } at)
+            {
+                continue;
+            }
+
+            if (configuration.GetValues(kind, ns, name) is not { } values)
+            {
+                if (source[field]!["optional"]?.BooleanValue != true)
+                {
+                    _unknowns.Add(
+                        new UnknownFact(UnknownFact.EnvironmentSubject, $"{kind} '{name}' is not in the scanned files", at.At)
+                    );
+                }
+
+                continue;
+            }
+
+            var evidence = new Evidence(EvidenceLayer.Manifest, at.At, $"envFrom {kind} {name}");
+            foreach (var value in values)
+            {
+                _variables[prefix + value.Key] = ToVariable(value, evidence) with { IsFromEnvFrom = true };
+            }
+        }
+    }
+
+    private ContainerVariable ReadEnvEntry(string name, YamlNode entry)
+    {
+        var evidence = new Evidence(
+            EvidenceLayer.Manifest,
+            entry["name"]!.At with
+            {
+                ValuePosition = entry["value"]?.At.ValuePosition,
+            },
+            $"env {name}"
+        );
+        if (entry["valueFrom"] is not { } from)
+        {
+            if (entry["value"] is Values.EvaluatedScalar { Unknown: { } unknown, Value: "" })
+            {
+                return new ContainerVariable(null, false, [evidence], unknown.Reason);
+            }
+
+            var (text, isSecret) = Expand((entry["value"] as YamlScalar)?.Text ?? "");
+            return new ContainerVariable(text, isSecret, [evidence], text is null ? ComposedValueLimits.TooLongReason : null);
+        }
+
+        if (from["configMapKeyRef"] is { } configMap)
+        {
+            return ResolveKeyReference("ConfigMap", configMap, evidence);
+        }
+
+        if (from["secretKeyRef"] is { } secret)
+        {
+            return ResolveKeyReference("Secret", secret, evidence);
+        }
+
+        return from.Find("fieldRef", "fieldPath")?.Text switch
+        {
+            "metadata.namespace" => new ContainerVariable(ns, false, [evidence], null),
+            { } field => new ContainerVariable(
+                null,
+                false,
+                [evidence],
+                $"the value is the pod's {field}, which is known only at run time"
+            ),
+            null => new ContainerVariable(null, false, [evidence], "the value is known only at run time"),
+        };
+    }
+
+    private ContainerVariable ResolveKeyReference(string kind, YamlNode reference, Evidence evidence)
+    {
+        var name = reference["name"]?.Text ?? "";
+        var key = reference["key"]?.Text ?? "";
+        if (configuration.GetValues(kind, ns, name) is not { } values)
+        {
+            return new ContainerVariable(null, kind == "Secret", [evidence], $"{kind} '{name}' is not in the scanned files");
+        }
+
+        var value = values.FirstOrDefault(v => v.Key == key);
+        if (value is null)
+        {
+            return new ContainerVariable(null, kind == "Secret", [evidence], $"{kind} '{name}' has no key '{key}'");
+        }
+
+        return ToVariable(value, evidence);
+    }
+
+    private static ContainerVariable ToVariable(ConfigurationValue value, Evidence evidence) =>
+        new(value.Text, value.IsSecret, [evidence, value.Evidence], value.Text is null ? "the value is not a string" : null);
+
+    /// <summary>
+    /// Expands <c>$(NAME)</c> references. Unknown references are kept, and <c>$$(NAME)</c> is a literal <c>$(NAME)</c>.
+    /// </summary>
+    /// <returns>The expanded text, or null if it exceeds the length limit, and whether it contains a secret.</returns>
+    public (string? Text, bool IsSecret) Expand(string text)
+    {
+        if (!text.Contains("$(", StringComparison.Ordinal))
+        {
+            return (text, false);
+        }
+
+        var result = new StringBuilder();
+        var isSecret = false;
+        var lastClose = text.LastIndexOf(')');
+        for (var i = 0; i < text.Length && result.Length <= ComposedValueLimits.MaxLength; i++)
+        {
+            var close = text[i] == '$' && i + 1 < lastClose && text[i + 1] == '(' ? text.IndexOf(')', i) : -1;
+            if (text.AsSpan(i).StartsWith("$$", StringComparison.Ordinal))
+            {
+                result.Append('$');
+                i++;
+            }
+            else if (close > 0)
+            {
+                var name = text[(i + 2)..close];
+                var known = _variables.GetValueOrDefault(name);
+                isSecret |= known?.IsSecret ?? false;
+                result.Append(known?.Text ?? GetServiceVariable(name) ?? text[i..(close + 1)]);
+                i = close;
+            }
+            else
+            {
+                result.Append(text[i]);
+            }
+        }
+
+        return (result.Length <= ComposedValueLimits.MaxLength ? result.ToString() : null, isSecret);
+    }
+
+    // Kubernetes sets <SERVICE>_SERVICE_HOST and <SERVICE>_SERVICE_PORT for every Service in the namespace.
+    private string? GetServiceVariable(string name)
+    {
+        const string HostSuffix = "_SERVICE_HOST";
+        const string PortSuffix = "_SERVICE_PORT";
+        var isHost = name.EndsWith(HostSuffix, StringComparison.Ordinal);
+        if (!isHost && !name.EndsWith(PortSuffix, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var service = objects.Find("Service", ns, name[..^HostSuffix.Length].ToLowerInvariant().Replace('_', '-'));
+        return isHost ? service?.Name : service?.Spec?["ports"]?.Items.FirstOrDefault()?["port"]?.Text;
+    }
+
+    private sealed record ContainerVariable(
+        string? Text,
+        bool IsSecret,
+        ImmutableArray<Evidence> Evidence,
+        string? UnknownReason,
+        bool IsFromEnvFrom = false
+    );
+}

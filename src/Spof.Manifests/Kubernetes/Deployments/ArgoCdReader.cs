@@ -1,0 +1,355 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Kubernetes.Kustomize;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Templates;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>Finds the deployments that an Argo CD <c>Application</c> or <c>ApplicationSet</c> defines.</summary>
+internal static partial class ArgoCdReader
+{
+    private static readonly string[] KustomizeFields =
+    [
+        "namePrefix",
+        "nameSuffix",
+        "namespace",
+        "replicas",
+        "patches",
+        "components",
+        "commonLabels",
+    ];
+
+    public static IEnumerable<DeploymentSource> FindDeployments(Value item, RenderContext rendering) =>
+        from application in item.ObjectKind == "Application"
+            ? [item]
+            : GenerateApplications(item["spec"], rendering).DefaultIfEmpty(item)
+        from source in application["spec"]["sources"].Items.DefaultIfEmpty(application["spec"]["source"])
+        let deployment = CreateSourceDeployment(application, source, rendering)
+        where deployment is not null
+        let destination = application["spec"]["destination"]
+        select deployment with
+        {
+            EnvironmentHints =
+            [
+                .. source["helm"]["valueFiles"].Items.Select(f => f.Text).Reverse(),
+                application.Name,
+                destination["namespace"].Text,
+                destination["name"].Text,
+                deployment.Folder,
+            ],
+        };
+
+    /// <summary>Creates the deployment of an application source, or returns null if the source deploys nothing.</summary>
+    /// <remarks>
+    /// An unsupported field can change everything that a source renders. Its gap is attached to the deployment, so that it is
+    /// ignored if the deployment belongs to another environment.
+    /// </remarks>
+    private static DeploymentSource? CreateSourceDeployment(Value application, Value source, RenderContext rendering)
+    {
+        var folder = DeploymentSource.ResolveRepositoryPath(source["path"].Text, rendering.Files)
+            ?? DeploymentSource.FindPublishedChartFolder(source["chart"], rendering.Files);
+        source = ApplySourceOverrides(source, folder, application.Name, rendering);
+        Gap[] unsupportedFieldGaps =
+        [
+            .. from field in new[] { "plugin", "helm.fileParameters" }
+            where source.Find(field) is { At: not null, IsNull: false }
+            select new Gap(
+                source.Find(field).At!,
+                $"Argo CD: '{field}' of a source is not read.",
+                folder is null ? GapKind.Unread : GapKind.Error
+            )
+            {
+                Deploys = "Argo CD",
+            },
+        ];
+        var deployment = CreateChartOrOverlayDeployment(application, source, folder, rendering)
+            ?? (unsupportedFieldGaps.Length == 0 ? null : new("Argo CD", folder ?? "", _ => []));
+        return deployment is null
+            ? null
+            : deployment with
+            {
+                Render = renderContext =>
+                {
+                    renderContext.Gaps.AddRange(unsupportedFieldGaps);
+                    return deployment.Render(renderContext);
+                },
+            };
+    }
+
+    private static DeploymentSource? CreateChartOrOverlayDeployment(
+        Value application,
+        Value source,
+        string? folder,
+        RenderContext rendering
+    )
+    {
+        var (files, ns) = (rendering.Files, application["spec"]["destination"]["namespace"].Text);
+        if (HelmChart.IsChartFolder(folder, files) || !source["chart"].IsNull)
+        {
+            return DeploymentSource.FromChart(folder, source["chart"], r =>
+                new(source["helm"]["releaseName"].Text ?? application.Name, ns, ReadHelmValues(source["helm"], folder, r))
+            );
+        }
+
+        // A source that only provides values files to another source deploys nothing.
+        if (folder is null && (source["ref"].IsNull || !source["path"].IsNull))
+        {
+            rendering.Gaps.Add(
+                new Gap(source.At ?? application.At!, "Argo CD: the deployed source is not in the scanned files.")
+            );
+        }
+
+        var plainManifests =
+            folder is null || KustomizeBuilder.FindKustomizationFile(folder, files) is not null
+                ? null
+                : FindPlainManifests(folder, source["directory"], rendering);
+        if (folder is null || plainManifests is [])
+        {
+            return null;
+        }
+
+        var overlay = DeploymentSource.FromOverlay(
+            folder,
+            source.At ?? application.At!,
+            plainManifests is null
+                ? KustomizeFields.Select(field => (field, source["kustomize"][field]))
+                : [("resources", Value.CreateList(plainManifests))]
+        );
+        return overlay with { Render = r => KubernetesValueExtensions.ApplyDefaultNamespace(overlay.Render(r), ns) };
+    }
+
+    /// <summary>Applies the <c>.argocd-source*.yaml</c> files in the source folder, which override the application.</summary>
+    private static Value ApplySourceOverrides(Value source, string? folder, string application, RenderContext rendering) =>
+        folder is null
+            ? source
+            : HelmValues.Merge(
+                source,
+                rendering.ReadValuesFiles(
+                    folder,
+                    new[] { ".argocd-source.yaml", $".argocd-source-{application}.yaml" }
+                        .Where(name => rendering.Files.Contains(RepositoryPath.Join(folder, name)))
+                        .Select(name => (Value)name)
+                )
+            ) with
+            {
+                At = source.At,
+            };
+
+    /// <summary>Returns the folder-relative paths of the plain manifests in a folder.</summary>
+    /// <returns>
+    /// An empty array if the manifests contain no workload or are filtered by patterns. They are then read as ordinary files.
+    /// </returns>
+    private static string[] FindPlainManifests(string folder, Value options, RenderContext rendering)
+    {
+        var files = rendering.Files;
+        string[] paths =
+        [
+            .. files
+                .GetPathsInFolder(folder)
+                .Where(path =>
+                    ManifestFileExtensions.IsYaml(path)
+                    && (options["recurse"].Data is true || RepositoryPath.GetFolder(path) == folder)
+                ),
+        ];
+        return
+            options["include"].DefaultIfNull(options["exclude"]).IsNull
+            && new WorkloadSet(paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? []), rendering.Operators).Count > 0
+            ? [.. paths.Select(path => path[RepositoryPath.Join(folder, "").Length..])]
+            : [];
+    }
+
+    /// <summary>Reads the Helm values of a source from its files, inline values and parameters.</summary>
+    private static Value ReadHelmValues(Value helm, string? folder, RenderContext rendering)
+    {
+        var paths = helm["valueFiles"]
+            .Items.Select(ResolvePath)
+            .SelectMany(ExpandGlob)
+            .Where(f =>
+                rendering.Files.Contains(f.Text ?? "") || (helm["ignoreMissingValueFiles"].Data is not true && folder is not null)
+            );
+        var values = HelmValues.Merge([
+            rendering.ReadValuesFiles("", paths),
+            .. helm["valuesObject"].IsNull
+                ? YamlValueConverter.Parse(helm["values"], rendering.Budget, isHelm: true)
+                : [helm["valuesObject"]],
+        ]);
+        helm["parameters"]
+            .Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
+        return values;
+
+        // A path that starts with a slash or with the name of another source is relative to the repository root.
+        Value ResolvePath(Value path) =>
+            path with
+            {
+                Data = path.Text is ['$' or '/', ..]
+                    ? DeploymentSource.ResolveRepositoryPath(path.Text.Split('/', 2)[^1], rendering.Files)
+                    : RepositoryPath.Resolve(folder ?? "", path.Text ?? ""),
+            };
+
+        IEnumerable<Value> ExpandGlob(Value path) =>
+            path.Text?.Contains('*') == true && GoRegex.ParseGlob(path.Text) is var glob
+                ? rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => path with { Data = p }).DefaultIfEmpty(path)
+                : [path];
+    }
+
+    private static IEnumerable<Value> GenerateApplications(Value applicationSet, RenderContext rendering) =>
+        from generator in applicationSet["generators"].Items
+        let template = HelmValues.Merge([
+            applicationSet["template"],
+            .. generator.Entries.Values.Select(own => RemoveEmptyFields(own["template"])),
+        ]) with
+        {
+            At = applicationSet["template"].At ?? applicationSet.At,
+        }
+        from parameters in IsSameOnAllClusters(generator, template, applicationSet)
+            ? [CreatePlaceholderCluster()]
+            : GenerateParameterSets(generator, CanReferToScannedFiles(template, rendering.Files), rendering)
+        let application = rendering
+            .Budget.SpendOnTraversal(template)
+            .Copy(scalar => RenderScalar(scalar, parameters, applicationSet, rendering))
+        select HelmValues.Merge([
+            application,
+            .. YamlValueConverter.Parse(
+                new TemplateEngine(rendering.Budget).RenderText(applicationSet["templatePatch"], parameters),
+                rendering.Budget
+            ),
+        ]) with
+        {
+            At = application.At,
+        };
+
+    private static Value RenderScalar(Value scalar, Value parameters, Value applicationSet, RenderContext rendering)
+    {
+        if (scalar.Data is not string text)
+        {
+            return scalar;
+        }
+
+        if (applicationSet["goTemplate"].Data is true)
+        {
+            return scalar with { Data = new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text };
+        }
+
+        var substituted = ParameterRegex()
+            .Replace(text, match =>
+                rendering.Budget.SpendOnTraversal(GetParameterValue(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value
+            );
+        return scalar with { Data = substituted };
+    }
+
+    /// <summary>Removes empty fields. The schema requires them in a generator's template, but they override nothing.</summary>
+    private static Value RemoveEmptyFields(Value template) =>
+        template.Map is null
+            ? template
+            : template with
+            {
+                Data = Value
+                    .CreateMap(
+                        template
+                            .Entries.Where(e => e.Value.Data is not (null or ""))
+                            .Select(e => (e.Key, RemoveEmptyFields(e.Value)))
+                    )
+                    .Data,
+            };
+
+    /// <summary>
+    /// Returns whether a cluster generator produces the same source for all clusters. The clusters are known only to Argo CD, but
+    /// in that case one placeholder can represent all of them.
+    /// </summary>
+    private static bool IsSameOnAllClusters(Value generator, Value template, Value set) =>
+        generator.Entries.ContainsKey("clusters")
+        && set["templatePatch"].IsNull
+        && !GoFormatter
+            .ToJson(template["spec"]["sources"].DefaultIfNull(template["spec"]["source"]))
+            .Contains("{{", StringComparison.Ordinal);
+
+    /// <summary>Returns whether the constant prefix of a source path can refer to the scanned files.</summary>
+    private static bool CanReferToScannedFiles(Value template, ScannedFiles files) =>
+        template["spec"]
+            ["sources"]
+            .Items.DefaultIfEmpty(template["spec"]["source"])
+            .Any(source =>
+                source["path"].Text?.Split("{{") is [var start, .. var rest]
+                && (
+                    start.Length == 0
+                    || DeploymentSource.ResolveRepositoryPath(rest.Length == 0 ? start : RepositoryPath.GetFolder(start), files)
+                        is not null
+                )
+            );
+
+    private static Value CreatePlaceholderCluster() =>
+        Value.CreateMap(
+            ("name", "cluster"),
+            ("nameNormalized", "cluster"),
+            ("server", ""),
+            ("values", new ValueMap()),
+            ("metadata", Value.CreateMap(("labels", new ValueMap()), ("annotations", new ValueMap())))
+        );
+
+    private static Value GetParameterValue(Value parameters, string name) =>
+        FieldPaths.FindByFieldPath(parameters, name.Replace("path[", "path.segments[", StringComparison.Ordinal))
+            is [{ Value: var value }]
+            ? value["path"].DefaultIfNull(value)
+            : parameters[name];
+
+    private static IEnumerable<Value> GenerateParameterSets(Value generator, bool canReferToScannedFiles, RenderContext rendering)
+    {
+        if (generator["matrix"]["generators"].Items is [var one, var other])
+        {
+            return GenerateParameterSets(one, canReferToScannedFiles, rendering)
+                .SelectMany(
+                    _ => GenerateParameterSets(other, canReferToScannedFiles, rendering),
+                    (a, b) => rendering.Budget.SpendOnTraversal(HelmValues.Merge(b, a))
+                );
+        }
+
+        if (generator["list"].IsNull && generator["git"].IsNull)
+        {
+            rendering.Gaps.Add(
+                new Gap(
+                    generator.At!,
+                    "Argo CD: only the generators 'list', 'git' and 'matrix' are read, and 'clusters' if all clusters use the same source.",
+                    canReferToScannedFiles && !generator.Entries.ContainsKey("pullRequest") ? GapKind.Error : GapKind.Unread
+                )
+            );
+        }
+
+        var folders = rendering.Files.Paths.SelectMany(p => RepositoryPath.GetAncestorFolders(p).Skip(1)).Distinct();
+        return generator["list"]
+            ["elements"]
+            .Items.Concat(FilterByGlobs(generator["git"]["directories"], folders).Select(CreatePathParameters))
+            .Concat(
+                from path in FilterByGlobs(generator["git"]["files"], rendering.Files.Paths)
+                from document in rendering.ReadDocuments(rendering.Open("", path))
+                from entry in document.Items.DefaultIfEmpty(document)
+                select HelmValues.Merge(entry, CreatePathParameters(RepositoryPath.GetFolder(path)))
+            );
+    }
+
+    private static IEnumerable<string> FilterByGlobs(Value patterns, IEnumerable<string> paths)
+    {
+        var globs = patterns.Items.ToLookup(p => p["exclude"].Data is true, p => GoRegex.ParseGlob(p["path"].Text ?? ""));
+        return globs.Count == 0
+            ? []
+            : paths.Where(path => globs[false].Any(g => g.IsMatch(path)) && !globs[true].Any(g => g.IsMatch(path)));
+    }
+
+    private static Value CreatePathParameters(string folder) =>
+        Value.CreateMap(
+            (
+                "path",
+                Value.CreateMap(
+                    ("path", folder),
+                    ("basename", RepositoryPath.GetFileName(folder)),
+                    ("basenameNormalized", RepositoryPath.GetFileName(folder).Replace('_', '-').ToLowerInvariant()),
+                    ("segments", Value.CreateList(folder.Split('/')))
+                )
+            )
+        );
+
+    [GeneratedRegex(@"\{\{([^{}]+)\}\}")]
+    private static partial Regex ParameterRegex();
+}

@@ -1,0 +1,399 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Kubernetes.Kustomize;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>
+/// Finds and renders all Helm and Kustomize deployments: those that the user configures, those that Argo CD, Flux, Helmfile,
+/// Skaffold or scripts select, and charts and overlays that nothing references.
+/// </summary>
+internal sealed class DeploymentFinder(ManifestScanContext reading)
+{
+    private const int MaxDeployments = 2000;
+
+    private static readonly string[] KustomizeIncludeFields = ["resources", "bases", "components", "transformers", "generators"];
+
+    /// <summary>Words that name a deployment that runs in addition to an environment instead of replacing it.</summary>
+    private static readonly string[] CompanionDeploymentWords = ["dr", "standby", "failover", "canary", "preview"];
+
+    private readonly ScannedFiles _files = reading.Files;
+    private readonly List<RenderedDeployment> _deployments = [];
+    private readonly List<(Value Item, RenderedDeployment? Parent)> _visitedToolObjects = [];
+    private readonly List<YamlNode> _configMapsAndSecrets = [];
+
+    /// <summary>Gets the paths of the files that a deployment read. They are not analyzed as standalone manifests.</summary>
+    public HashSet<string> UsedPaths { get; } = [];
+
+    /// <param name="plainManifests">The files that contain plain Kubernetes objects.</param>
+    public List<RenderedDeployment> FindAndRenderAll(IReadOnlyList<ManifestFile> plainManifests)
+    {
+        _configMapsAndSecrets.AddRange(
+            plainManifests.SelectMany(f => f.Yaml.Documents).Where(d => d["kind"]?.Text is "ConfigMap" or "Secret")
+        );
+        foreach (var release in reading.ConfiguredDeployments.Releases)
+        {
+            RenderConfigured(
+                CreateReleaseDeployment(release),
+                release.At,
+                HelmChart.IsChartFolder(RepositoryPath.Resolve("", release.Chart), _files)
+                    ? null
+                    : $"'{release.Chart}' contains no {HelmChart.FileName}"
+            );
+        }
+
+        foreach (var (folder, at) in reading.ConfiguredDeployments.Overlays)
+        {
+            var path = RepositoryPath.Resolve("", folder);
+            RenderConfigured(
+                DeploymentSource.FromOverlay(path ?? folder, at),
+                at,
+                KustomizeBuilder.FindKustomizationFile(path, _files) is null ? $"'{folder}' contains no kustomization" : null
+            );
+        }
+
+        foreach (var path in FindRootKustomizations())
+        {
+            Render(
+                DeploymentSource.FromOverlay(RepositoryPath.GetFolder(path), new(path, 1)),
+                new(path, 1),
+                DeploymentOrigin.Convention,
+                null
+            );
+        }
+
+        reading.TerraformDeployments.ForEach(installed =>
+            Render(installed.Deployment, installed.At, DeploymentOrigin.Controller, null)
+        );
+        RenderToolObjectsInFiles([.. plainManifests.Where(f => !UsedPaths.Contains(f.Path))]);
+        var nested = new HashSet<string>();
+        foreach (
+            var path in _files
+                .Paths.Where(HelmfileReader.IsHelmfile)
+                .OrderBy(p => p.Count('/'))
+                .ThenBy(p => p.Length)
+                .Where(p => !nested.Contains(p))
+        )
+        {
+            nested.UnionWith(
+                RenderToolDeployments("Helmfile", new(path, 1), null, rendering =>
+                    new HelmfileReader(rendering.Open("", path), rendering).FindDeployments()
+                )
+            );
+        }
+
+        foreach (
+            var (deployment, at) in HelmCommandReader
+                .FindDeployments(_files)
+                .Concat(KustomizeCommandReader.FindDeployments(_files))
+                .Take(MaxDeployments)
+        )
+        {
+            Render(deployment, at, DeploymentOrigin.Tool, null);
+        }
+
+        RenderCharts(HelmChart.FindRootChartFolders(_files));
+        var standalone = GetStandaloneDeployments();
+        DistinguishServicesFromEnvironments(standalone);
+        return standalone;
+    }
+
+    /// <summary>
+    /// Renders a user-configured deployment. An invalid path is an error, or another variant would be analyzed.
+    /// </summary>
+    private void RenderConfigured(DeploymentSource deployment, SourcePosition at, string? error) =>
+        Render(
+            deployment with
+            {
+                Variant = reading.Environment,
+                Render = error is null ? deployment.Render : _ => throw new EvaluationException(error),
+            },
+            at,
+            DeploymentOrigin.User,
+            null
+        );
+
+    /// <summary>Treats a name such as <c>dev-portal</c> as a service, not an environment, unless another portal exists.</summary>
+    private void DistinguishServicesFromEnvironments(List<RenderedDeployment> all)
+    {
+        var deploymentsByWorkload = all.SelectMany(d => d.Workloads.Names, (d, name) => (d, name))
+            .ToLookup(r => EnvironmentNames.RemoveEnvironmentWords(r.name ?? ""), r => r.d);
+        var withCounterpart = deploymentsByWorkload.Where(r => r.Distinct().Count() > 1).SelectMany(r => r);
+        foreach (
+            var deployment in all.Except(withCounterpart)
+                .Where(d => d is { Variant: not null, Workloads.Count: > 0 } && !d.EnvironmentHints.Contains(d.Variant))
+        )
+        {
+            deployment.Variant = InferEnvironment(
+                deployment.EnvironmentHints.Select(hint =>
+                    ("/" + hint).Replace($"/{deployment.Variant}-", "/", StringComparison.Ordinal)
+                )
+            ) ?? deployment.Parent?.Variant;
+        }
+    }
+
+    private string? InferEnvironment(IEnumerable<string> hints) =>
+        hints
+            .Select(hint => EnvironmentNames.FindEnvironmentName(hint, reading.Environment))
+            .FirstOrDefault(name => name is not null);
+
+    /// <summary>Returns the deployments, except unreferenced ones that another deployment includes, and their children.</summary>
+    private List<RenderedDeployment> GetStandaloneDeployments()
+    {
+        var deploymentsByOpenedPath = _deployments
+            .SelectMany(d => d.Context.OpenedPaths, (d, path) => (d, path))
+            .ToLookup(r => r.path, r => r.d);
+        return _deployments.FindAll(d =>
+            d.Root is not { Origin: DeploymentOrigin.Convention } root
+            || !deploymentsByOpenedPath[root.At.Path]
+                .Any(other =>
+                    other.Purpose <= root.Purpose
+                    && !IsIncludedOverlayAlsoDeployed(other.Folder, root.Folder)
+                    && (d == root || other.Root != root)
+                    && (
+                        other.Origin != DeploymentOrigin.Convention
+                        || (other.Folder != root.Folder && !root.Context.OpenedPaths.Contains(other.At.Path))
+                    )
+                )
+        );
+    }
+
+    /// <summary>
+    /// Returns whether an environment's overlay is deployed even though another overlay includes it. That is the case if the
+    /// including overlay is a companion, such as a standby, or a sibling that belongs to a different environment.
+    /// </summary>
+    private bool IsIncludedOverlayAlsoDeployed(string includingFolder, string includedFolder)
+    {
+        if (
+            InferEnvironment([RepositoryPath.GetFileName(includedFolder)]) is not null
+            && includingFolder
+                .Split('/', '-', '_')
+                .Except(includedFolder.Split('/', '-', '_'))
+                .Any(CompanionDeploymentWords.Contains)
+        )
+        {
+            return true;
+        }
+
+        if (includingFolder.Count('/') != includedFolder.Count('/'))
+        {
+            return false;
+        }
+
+        var differingSegments = includingFolder
+            .Split('/')
+            .Zip(includedFolder.Split('/'))
+            .Where(pair => pair.First != pair.Second)
+            .ToList();
+        if (
+            differingSegments is not [var (includingSegment, includedSegment)]
+            || InferEnvironment([includedSegment]) is not { } environment
+        )
+        {
+            return false;
+        }
+
+        return InferEnvironment([includingSegment]) is { } other
+            ? !EnvironmentNames.AreEquivalent(environment, other)
+            : includedSegment == environment;
+    }
+
+    /// <summary>Returns the kustomizations that are not components and that no other kustomization includes.</summary>
+    /// <remarks>
+    /// A product overlay that only tests or examples include is still a root. For a cycle, an arbitrary member is returned.
+    /// </remarks>
+    private IEnumerable<string> FindRootKustomizations()
+    {
+        var all = _files
+            .Paths.Where(p => KustomizeBuilder.IsKustomization(p) && !HelmChart.IsChartInternalFile(p, _files))
+            .Select(path => (Path: path, Content: _files.Open(path)?.Yaml.Documents.FirstOrDefault()))
+            .ToList();
+        var included = (
+            from one in all
+            from entry in KustomizeIncludeFields.SelectMany(field => one.Content?[field]?.Items ?? [])
+            let path = KustomizeBuilder.FindKustomizationFile(
+                RepositoryPath.Resolve(RepositoryPath.GetFolder(one.Path), entry.Text ?? ""),
+                _files
+            )
+            where
+                path is not null
+                && NonProductFolders.GetPurpose(one.Path) <= NonProductFolders.GetPurpose(path)
+                && !IsIncludedOverlayAlsoDeployed(RepositoryPath.GetFolder(one.Path), RepositoryPath.GetFolder(path))
+            select (path, IsOption: IsComponent(one.Content))
+        ).ToLookup(i => i.path, i => i.IsOption);
+        string[] overlays = [.. all.Where(k => !IsComponent(k.Content)).Select(k => k.Path)];
+        return overlays
+            .Where(path => !included.Contains(path))
+            .Concat(overlays.Where(path => !UsedPaths.Contains(path) && included[path].Contains(false)));
+
+        static bool IsComponent(YamlNode? content) => content?["kind"]?.Text == "Component";
+    }
+
+    /// <summary>Renders each chart with its default values and with each additional values file.</summary>
+    /// <remarks>If both exist, a file such as <c>prod-eu</c> is applied on top of <c>prod</c>.</remarks>
+    private void RenderCharts(string[] charts)
+    {
+        var variants = ValuesFileMatcher.FindVariantFiles(charts, UsedPaths, reading).ToLookup(v => v.Chart);
+        foreach (var folder in charts)
+        {
+            var defaultRelease = new HelmReleaseSetting(
+                folder,
+                null,
+                null,
+                [],
+                [],
+                new(RepositoryPath.Join(folder, HelmChart.FileName), 1)
+            );
+            var configuredFiles = HelmChart
+                .ExcludeFilesOfOtherCharts(folder, reading.ConfiguredDeployments.ValuesFiles, _files)
+                .ToList();
+            Render(
+                CreateReleaseDeployment(defaultRelease),
+                defaultRelease.At,
+                configuredFiles.Count > 0 ? DeploymentOrigin.User : DeploymentOrigin.Convention,
+                null
+            );
+            foreach (var (_, path, name) in variants[folder].Where(v => !configuredFiles.Contains(v.Path)))
+            {
+                var baseFiles = variants[folder]
+                    .Where(v => v.Variant != name && v.Variant == InferEnvironment([name]))
+                    .Select(v => v.Path);
+                Render(
+                    CreateReleaseDeployment(defaultRelease with { ValuesFiles = [.. baseFiles, path] }, valuesFolder: "") with
+                    {
+                        Variant = name,
+                        EnvironmentHints = [path],
+                    },
+                    new(path, 1),
+                    DeploymentOrigin.Convention,
+                    null
+                );
+            }
+        }
+    }
+
+    /// <param name="release">The release.</param>
+    /// <param name="valuesFolder">The folder that the values paths are relative to, or null for the chart folder.</param>
+    private static DeploymentSource CreateReleaseDeployment(HelmReleaseSetting release, string? valuesFolder = null)
+    {
+        var folder = RepositoryPath.Resolve("", release.Chart);
+        return DeploymentSource.FromChart(folder, new(release.Chart, release.At), rendering =>
+        {
+            var values = rendering.ReadValuesFiles(
+                valuesFolder ?? folder ?? "",
+                release.ValuesFiles.Select(path => new Value(path, release.At))
+            );
+            release.SetArguments.ToList().ForEach(assignments => HelmValues.ApplyAssignments(values, assignments));
+            return new(release.Name ?? new HelmChart(folder ?? "", rendering).Name.ToLowerInvariant(), release.Namespace, values);
+        });
+    }
+
+    private void RenderToolObjectsInFiles(IReadOnlyList<ManifestFile> files)
+    {
+        var byFolder = files.ToLookup(f => f.Folder);
+        foreach (var file in files)
+        {
+            foreach (var node in file.Yaml.Documents.Where(d => GetToolName(d["apiVersion"]?.Text, d["kind"]?.Text) is not null))
+            {
+                RenderToolDeployments(
+                    YamlValueConverter.Default.ToValue(node),
+                    byFolder[file.Folder].SelectMany(f => f.Yaml.Documents).Select(YamlValueConverter.Default.ToValue),
+                    null
+                );
+            }
+        }
+    }
+
+    /// <summary>Returns the deployment tool, such as "Flux", that an object configures, or null for other objects.</summary>
+    public static string? GetToolName(string? version, string? kind) =>
+        kind is not ("Application" or "ApplicationSet" or "HelmRelease" or "Kustomization" or "Config")
+            ? null
+            : KubernetesKindCatalog.GetApiGroup(version ?? "") switch
+            {
+                "argoproj.io" => "Argo CD",
+                "helm.toolkit.fluxcd.io" or "helm.fluxcd.io" or "kustomize.toolkit.fluxcd.io" => "Flux",
+                "skaffold" => "Skaffold",
+                _ => null,
+            };
+
+    private void RenderToolDeployments(Value item, IEnumerable<Value> siblings, RenderedDeployment? parent)
+    {
+        if (
+            GetToolName(item["apiVersion"].Text, item.ObjectKind) is { } tool
+            && item.At is { } at
+            && parent?.AncestorsAndSelf.Any(d => d.At == at) != true
+            && !_visitedToolObjects.Exists(f =>
+                f.Item.At == at
+                && f.Parent?.Root == parent?.Root
+                && f.Parent?.Variant == parent?.Variant
+                && f.Item.HasSameData(item)
+            )
+        )
+        {
+            _visitedToolObjects.Add((item, parent));
+            RenderToolDeployments(tool, at, parent, rendering => item.ObjectKind switch
+                {
+                    "HelmRelease" => [new FluxReader(item, siblings, _configMapsAndSecrets, _files).CreateHelmDeployment()],
+                    "Kustomization" => new FluxReader(item, siblings, _configMapsAndSecrets, _files).CreateKustomizeDeployments(
+                        rendering
+                    ),
+                    "Config" => SkaffoldReader.FindDeployments(item, rendering),
+                    _ => ArgoCdReader.FindDeployments(item, rendering),
+                });
+        }
+    }
+
+    /// <summary>Renders the deployments that a tool selects, and returns the paths that were read to select them.</summary>
+    private HashSet<string> RenderToolDeployments(
+        string tool,
+        SourcePosition at,
+        RenderedDeployment? parent,
+        Func<RenderContext, IEnumerable<DeploymentSource>> selectDeployments
+    )
+    {
+        var (rendering, choice) = (
+            new RenderContext(reading, tool, at),
+            tool is "Argo CD" or "Flux" ? DeploymentOrigin.Controller : DeploymentOrigin.Tool
+        );
+        rendering.RunStep(at, () =>
+        {
+            foreach (var deployment in selectDeployments(rendering))
+            {
+                if (_deployments.Count >= MaxDeployments)
+                {
+                    throw new EvaluationException($"more than {MaxDeployments} charts and overlays are selected");
+                }
+
+                Render(deployment, at, choice, parent);
+            }
+        });
+        reading.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));
+        return rendering.OpenedPaths;
+    }
+
+    private void Render(DeploymentSource deployment, SourcePosition at, DeploymentOrigin choice, RenderedDeployment? parent)
+    {
+        var rendering = new RenderContext(reading, deployment.Format, at);
+        var objects = new List<Value>();
+        rendering.RunStep(at, () => objects.AddRange(deployment.Render(rendering)));
+        string[] hints =
+        [
+            .. deployment
+                .EnvironmentHints.Prepend(deployment.Variant)
+                .Append(parent?.Variant is null && choice != DeploymentOrigin.Convention ? at.Path : null)
+                .OfType<string>(),
+        ];
+        var rendered = new RenderedDeployment(deployment, objects, rendering, at)
+        {
+            Origin = choice,
+            Parent = parent,
+            EnvironmentHints = hints,
+            Variant = deployment.Variant ?? InferEnvironment(hints) ?? parent?.Variant,
+        };
+        _deployments.Add(rendered);
+        UsedPaths.UnionWith(rendering.OpenedPaths);
+        objects.ForEach(item => RenderToolDeployments(item, objects, rendered));
+    }
+}

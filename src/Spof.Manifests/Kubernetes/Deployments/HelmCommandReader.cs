@@ -1,0 +1,332 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Kubernetes.Kustomize;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>Finds the <c>helm install</c> and <c>helm upgrade</c> commands in scripts and pipelines.</summary>
+/// <remarks>
+/// A command counts if it installs a scanned chart and passes values files, targets an environment, or sets values in a script
+/// whose name contains "deploy".
+/// </remarks>
+internal static class HelmCommandReader
+{
+    private const int MaxValuesFiles = 20;
+
+    /// <summary>Words in the names of scripts that install a chart only to test it.</summary>
+    private static readonly string[] TestScriptWords = ["e2e", "lint", "smoke", "kind", "minikube"];
+
+    private static readonly string[] OptionsWithValue =
+    [
+        .. HelmValues.SetOptionNames,
+        "-f",
+        "--values",
+        "-n",
+        "--namespace",
+        "--version",
+        "--timeout",
+        "--history-max",
+        "--description",
+        "-l",
+        "--labels",
+        "-o",
+        "--output",
+        "--repo",
+        "--username",
+        "--password",
+        "--ca-file",
+        "--cert-file",
+        "--key-file",
+        "--keyring",
+        "--kubeconfig",
+        "--kube-context",
+        "--kube-apiserver",
+        "--kube-token",
+        "--kube-ca-file",
+        "--kube-as-user",
+        "--kube-as-group",
+    ];
+
+    public static IEnumerable<(DeploymentSource Deployment, SourcePosition At)> FindDeployments(ScannedFiles files) =>
+        from script in DeploymentScript.FindContaining(files, "helm")
+        from command in script
+            .Commands.Where(c => c.Words is ["helm", ..])
+            .Select(c => (Words: c.Words.Skip(1), c.At))
+            .Concat(FindHelmDeployTasks(script.File))
+        from deployment in CreateDeployments(command.Words, command.At, script, files)
+        select (deployment, command.At);
+
+    /// <summary>Converts each Azure Pipelines <c>HelmDeploy</c> task to the arguments of the command that it runs.</summary>
+    private static List<(IEnumerable<string> Words, SourcePosition At)> FindHelmDeployTasks(ManifestFile file)
+    {
+        var tasks = new List<(IEnumerable<string>, SourcePosition)>();
+        foreach (
+            var document in ScriptCommandParser.IsPipeline(file.Path)
+            && file.Text.Contains("HelmDeploy@", StringComparison.Ordinal)
+                ? file.Yaml.Documents
+                : []
+        )
+        {
+            FieldPaths.VisitMaps(YamlValueConverter.Default.ToValue(document), (_, step) =>
+            {
+                if (
+                    step["task"].Text?.StartsWith("HelmDeploy@", StringComparison.Ordinal) == true
+                    && step["enabled"].Data is not false
+                )
+                {
+                    tasks.Add(
+                        (
+                            GetTaskArguments(step["inputs"].Copy(input => DeploymentScript.NormalizeVariables(input.Text ?? ""))),
+                            step.At!
+                        )
+                    );
+                }
+            });
+        }
+
+        return tasks;
+    }
+
+    private static string[] GetTaskArguments(Value inputs)
+    {
+        return
+        [
+            inputs["command"].Text ?? "",
+            inputs["releaseName"].Text ?? "$",
+            inputs["chartPath"].DefaultIfNull(inputs["chartName"]).Text ?? "$",
+            .. GetOptionArguments("-n", "namespace"),
+            .. GetOptionArguments("-f", "valueFile"),
+            .. GetOptionArguments("--set", "overrideValues"),
+            .. CommandLineTokenizer.Split((inputs["arguments"].Text ?? "").ReplaceLineEndings(" ")),
+        ];
+
+        IEnumerable<string> GetOptionArguments(string option, string input) =>
+            (inputs[input].Text ?? "")
+                .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                .SelectMany(line => new[] { option, line });
+    }
+
+    private static IEnumerable<DeploymentSource> CreateDeployments(
+        IEnumerable<string> arguments,
+        SourcePosition at,
+        DeploymentScript script,
+        ScannedFiles files
+    )
+    {
+        string[] words =
+        [
+            .. arguments.SelectMany(word =>
+                word.Split('=', 2) is [var option, _] pair && OptionsWithValue.Contains(option) ? pair : [word]
+            ),
+        ];
+        var parsedArguments = words
+            .Prepend("")
+            .Zip(words, (before, word) => (Option: OptionsWithValue.Contains(before) ? before : "", Word: word))
+            .Where(w => !w.Word.StartsWith('-'))
+            .ToList();
+        var valuesFiles = GetOptionValues("-f", "--values").SelectMany(list => list.Split(',')).ToList();
+        if (
+            GetOptionValues("") is not ["install" or "upgrade", var name, var chart, .. var extraArguments]
+            || !extraArguments.TrueForAll(word => word.StartsWith('$'))
+            || (valuesFiles.Count == 0 && !TargetsEnvironment(name))
+            || words.Any(w => w.Split('=')[0] is "--dry-run" or "--reuse-values")
+        )
+        {
+            return [];
+        }
+
+        var isTestScript = RepositoryPath.GetFileName(at.Path).Split('.', '-', '_').Any(TestScriptWords.Contains);
+        return from resolution in ResolveCommandPaths(chart, valuesFiles, script, files)
+            let gaps = FindGaps(resolution).ToList()
+            where !isTestScript || !gaps.Exists(gap => gap.IsError)
+            select CreateDeployment(resolution, gaps);
+
+        DeploymentSource CreateDeployment(ScriptPathResolution resolution, List<Gap> gaps)
+        {
+            var (folder, release) = (resolution.PathsByArgument[chart], DeploymentScript.ExpandVariables(name, resolution));
+            var values = valuesFiles.Select(word => resolution.PathsByArgument.GetValueOrDefault(word)).OfType<string>().ToList();
+            var ns = GetOptionValues("-n", "--namespace")
+                .Select(word => DeploymentScript.ExpandVariables(word, resolution))
+                .LastOrDefault(word => !word.Contains('$'));
+            return DeploymentSource.FromChart(folder, new(chart, at), rendering =>
+            {
+                rendering.Gaps.AddRange(gaps);
+                return new(
+                    release.Contains('$') ? new HelmChart(folder, rendering).Name.ToLowerInvariant() : release,
+                    ns,
+                    ApplySetOptions(rendering.ReadValuesFiles("", values.Select(v => (Value)v)))
+                );
+            }) with { EnvironmentHints = [.. Enumerable.Reverse(values), DeploymentScript.MaskVariables(release), ns] };
+        }
+
+        IEnumerable<Gap> FindGaps(ScriptPathResolution resolution)
+        {
+            // Pipelines often generate their secrets file, so a missing one is not an error.
+            var missingFilesByIsSecret = valuesFiles
+                .Where(word => !resolution.PathsByArgument.ContainsKey(word))
+                .ToLookup(word => word.Contains("secret", StringComparison.OrdinalIgnoreCase));
+            var foundGaps = new List<Gap>();
+            if (DescribeUnresolvedInput(missingFilesByIsSecret.Contains(false)) is { } reason)
+            {
+                foundGaps.Add(
+                    new Gap(at, $"Helm: {reason}; specify the release under 'inputs.manifests.helm' in spof.yml.", GapKind.Error)
+                );
+            }
+
+            if (missingFilesByIsSecret.Contains(true))
+            {
+                foundGaps.Add(new Gap(at, "Helm: the referenced secrets file is not in the scanned files."));
+            }
+
+            if (extraArguments.Count > 0)
+            {
+                foundGaps.Add(new Gap(at, "Helm: the options that a variable adds here are not read."));
+            }
+
+            return foundGaps;
+        }
+
+        string? DescribeUnresolvedInput(bool isValuesFileMissing)
+        {
+            if (isValuesFileMissing)
+            {
+                return "a referenced values file is not in the scanned files";
+            }
+
+            if (GetOptionValues(HelmValues.SetOptionNames).Exists(word => word.StartsWith('$')))
+            {
+                return "the values set here depend on a variable";
+            }
+
+            return valuesFiles.Count == 0 && script.IsUnresolved(chart, ScriptPathResolution.Empty)
+                ? "the chart installed here depends on a variable"
+                : null;
+        }
+
+        List<string> GetOptionValues(params string[] options) =>
+            [.. parsedArguments.Where(g => options.Contains(g.Option)).Select(g => g.Word)];
+
+        bool TargetsEnvironment(string release) =>
+            EnvironmentNames.FindEnvironmentName(
+                DeploymentScript.MaskVariables(string.Join('/', [at.Path, release, .. GetOptionValues("-n", "--namespace")])),
+                "Production"
+            )
+                is not null
+            || (
+                GetOptionValues(HelmValues.SetOptionNames).Count > 0
+                && RepositoryPath.GetFileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase)
+            );
+
+        Value ApplySetOptions(Value all) =>
+            HelmValues
+                .SetOptionNames.SelectMany(
+                    option => GetOptionValues(option).Where(word => !word.StartsWith('$')),
+                    (option, word) => (option, word)
+                )
+                .Aggregate(all, (sum, next) =>
+                    HelmValues.ApplySetOption(
+                        sum,
+                        next.option,
+                        DeploymentScript.MaskVariables(next.word).Replace("\\\"", "\"", StringComparison.Ordinal),
+                        _ => UnknownValueInfo.PlaceholderText
+                    )
+                )
+                .Copy(AttributeToCommand);
+
+        // A value without a source position was set by this command.
+        Value AttributeToCommand(Value value)
+        {
+            if (value.At is not null)
+            {
+                return value;
+            }
+
+            return value.Text?.Contains('$') == true
+                ? new(UnknownValueInfo.PlaceholderText, at) { Unknown = new("a script sets it") }
+                : value with
+                {
+                    At = at,
+                };
+        }
+    }
+
+    /// <summary>Returns each possible resolution of the chart path and of the values files that can be found.</summary>
+    /// <remarks>If the chart path is entirely unknown, the charts that match the values files are used.</remarks>
+    private static List<ScriptPathResolution> ResolveCommandPaths(
+        string chart,
+        List<string> values,
+        DeploymentScript script,
+        ScannedFiles files
+    )
+    {
+        var charts = HelmChart.FindRootChartFolders(files);
+        var resolutions = script.ResolvePath(
+            chart,
+            ScriptPathResolution.Empty,
+            folder => HelmChart.IsChartFolder(folder, files),
+            charts
+        );
+        if (resolutions.Count == 0 && script.IsUnresolved(chart, ScriptPathResolution.Empty))
+        {
+            resolutions =
+            [
+                .. ResolveValuesFiles([ScriptPathResolution.Empty]).SelectMany(InferChart).Take(DeploymentScript.MaxResolutions),
+            ];
+        }
+
+        return ResolveValuesFiles(resolutions);
+
+        IEnumerable<ScriptPathResolution> InferChart(ScriptPathResolution resolution)
+        {
+            if (script.ResolvePath(chart, resolution, charts.Contains, []) is [_, ..] resolvedByVariables)
+            {
+                return resolvedByVariables;
+            }
+
+            var valuesFile = values
+                .Select(word => resolution.PathsByArgument.GetValueOrDefault(word))
+                .FirstOrDefault(path => path is not null);
+            var folders = valuesFile is null ? charts : ValuesFileMatcher.FindChartsForFile(valuesFile, charts, files);
+            return folders.Select(folder =>
+                resolution with
+                {
+                    PathsByArgument = resolution.PathsByArgument.SetItem(chart, folder),
+                }
+            );
+        }
+
+        List<ScriptPathResolution> ResolveValuesFiles(List<ScriptPathResolution> start) =>
+            values
+                .Take(MaxValuesFiles)
+                .Aggregate(start, (all, word) =>
+                    [
+                        .. all.SelectMany(known =>
+                                known.PathsByArgument.ContainsKey(word)
+                                    ? [known]
+                                    : script
+                                        .ResolvePath(word, known, files.Contains, GetCandidateValuesFiles(known))
+                                        .DefaultIfEmpty(known)
+                            )
+                            .Take(DeploymentScript.MaxResolutions),
+                    ]
+                );
+
+        // A chart's own values.yaml is excluded: "$TEMP/values.yaml" does not refer to the defaults.
+        IEnumerable<string> GetCandidateValuesFiles(ScriptPathResolution known)
+        {
+            var paths = files.Paths.Where(path =>
+                (ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path))
+                && !HelmChart.IsChartInternalFile(path, files)
+                && !(
+                    RepositoryPath.GetFileName(path) is "values.yaml" or "values.schema.json" or HelmChart.FileName
+                    && HelmChart.IsChartFolder(RepositoryPath.GetFolder(path), files)
+                )
+            );
+            return known.PathsByArgument.TryGetValue(chart, out var folder)
+                ? HelmChart.ExcludeFilesOfOtherCharts(folder, paths, files)
+                : paths;
+        }
+    }
+}

@@ -1,0 +1,188 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Compose;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>Matches unreferenced Helm values files to charts by their file names and top-level keys.</summary>
+internal static partial class ValuesFileMatcher
+{
+    /// <summary>Returns a file name without its extension and the word "values": "values-prod.yaml" gives "prod".</summary>
+    public static string GetVariantName(string name) =>
+        string.Concat(
+                (
+                    ManifestFileExtensions.IsYaml(name) || ManifestFileExtensions.IsJson(name)
+                        ? name[..name.LastIndexOf('.')]
+                        : name
+                ).Split("values")
+            )
+            .Trim('.', '-', '_', '/');
+
+    /// <summary>
+    /// Finds the files in a chart that are named as values files, and the files anywhere that are named after the analyzed
+    /// environment. Secrets files and the test values in a chart's <c>ci</c> folder are excluded.
+    /// </summary>
+    /// <param name="charts">The folders of the charts.</param>
+    /// <param name="used">The paths that a deployment already uses.</param>
+    /// <param name="reading">The current scan, which receives a gap for each file that matches several charts.</param>
+    public static IEnumerable<(string Chart, string Path, string Variant)> FindVariantFiles(
+        string[] charts,
+        HashSet<string> used,
+        ManifestScanContext reading
+    )
+    {
+        var files = reading.Files;
+        var keysByChart = charts.ToDictionary(
+            chart => chart,
+            chart => new Lazy<HashSet<string>>(() => GetChartKeys(chart, files))
+        );
+        foreach (
+            var path in files.Paths.Where(p =>
+                charts.Length > 0
+                && CanBeValuesFile(p)
+                && !RepositoryPath.GetFileName(p).Contains("secret", StringComparison.Ordinal)
+                && !HelmChart.IsChartInternalFile(p, files)
+            )
+        )
+        {
+            var enclosingChart = RepositoryPath
+                .GetAncestorFolders(path)
+                .LastOrDefault(folder => HelmChart.IsChartFolder(folder, files));
+            var name = path[RepositoryPath.Join(enclosingChart ?? "", "").Length..path.LastIndexOf('.')];
+            if (
+                enclosingChart is not null
+                && name.Split("values") is ["", [_, _, ..]] or [[.., '.' or '-' or '_'], ""]
+                && name.Split('/') is [_] or ["values", _]
+            )
+            {
+                yield return (enclosingChart, path, GetVariantName(name));
+            }
+            else if (
+                !used.Contains(path)
+                && (enclosingChart is null || !name.StartsWith("ci/", StringComparison.Ordinal))
+                && EnvironmentNames.FindEnvironmentName(name, reading.Environment) is { } environment
+                && EnvironmentNames.AreEquivalent(environment, reading.Environment)
+            )
+            {
+                var matchingCharts = FindMatchingCharts(
+                    path,
+                    enclosingChart is null ? charts : [enclosingChart],
+                    chart => keysByChart.GetValueOrDefault(chart)?.Value ?? [],
+                    files
+                );
+                reading.AddGaps(
+                    matchingCharts.Length > 1
+                        ?
+                        [
+                            new Gap(
+                                new(path, 1),
+                                "Helm: this values file matches several charts and is not used; assign it under 'inputs.manifests.helm' in spof.yml."
+                            ),
+                        ]
+                        : []
+                );
+                if (matchingCharts is [var chart])
+                {
+                    yield return (
+                        chart,
+                        path,
+                        name.Split('/')
+                            .Select(GetVariantName)
+                            .Last(step => EnvironmentNames.FindEnvironmentName(step, reading.Environment) is not null)
+                    );
+                }
+            }
+        }
+    }
+
+    /// <summary>Returns the chart that contains a values file or, if there is none, the charts that match its keys.</summary>
+    public static string[] FindChartsForFile(string path, string[] charts, ScannedFiles files) =>
+        RepositoryPath.GetAncestorFolders(path).LastOrDefault(charts.Contains) is { Length: > 0 } enclosingChart
+            ? [enclosingChart]
+            : FindMatchingCharts(path, charts, chart => GetChartKeys(chart, files), files);
+
+    /// <summary>
+    /// Returns whether a file can be a values file. Most JSON files named after an environment are app settings.
+    /// </summary>
+    private static bool CanBeValuesFile(string path) =>
+        ManifestFileExtensions.IsYaml(path)
+        || (
+            ManifestFileExtensions.IsJson(path)
+            && path.Contains("values", StringComparison.Ordinal)
+            && !path.EndsWith(".schema.json", StringComparison.Ordinal)
+        );
+
+    /// <summary>
+    /// Returns the charts that use at least half of a file's keys. Charts that are named in the path are preferred, and then the
+    /// nearest ones.
+    /// </summary>
+    private static string[] FindMatchingCharts(
+        string path,
+        string[] charts,
+        Func<string, HashSet<string>> getChartKeys,
+        ScannedFiles files
+    )
+    {
+        var keys = ReadTopLevelKeys(path, files);
+        if (
+            keys.Length == 0
+            || keys.Contains("apiVersion")
+            || ComposeFileName.Parse(RepositoryPath.GetFileName(path)) is not null
+            || ScriptCommandParser.IsPipeline(path)
+        )
+        {
+            return [];
+        }
+
+        return
+        [
+            .. charts
+                .Where(chart =>
+                    NonProductFolders.GetPurpose(path) <= NonProductFolders.GetPurpose(chart + "/")
+                    && keys.Count(getChartKeys(chart).Contains) * 2 >= keys.Length
+                )
+                .GroupBy(chart =>
+                    (
+                        RepositoryPath.GetFileName(chart) is var chartName && path.Contains(chartName, StringComparison.Ordinal)
+                            ? chartName.Length
+                            : 0,
+                        chart.Split('/').AsSpan().CommonPrefixLength(path.Split('/'))
+                    )
+                )
+                .MaxBy(group => group.Key)
+                ?.AsEnumerable()
+                ?? [],
+        ];
+    }
+
+    /// <summary>Returns the keys that have a default, the keys that templates use, and the names of the subcharts.</summary>
+    private static HashSet<string> GetChartKeys(string chart, ScannedFiles files) =>
+        [
+            .. ReadTopLevelKeys(RepositoryPath.Join(chart, "values.yaml"), files),
+            .. files
+                .GetPathsInFolder(RepositoryPath.Join(chart, "templates"))
+                .SelectMany(path => ValuesKeyRegex().Matches(files.Open(path)?.Text ?? ""))
+                .Select(match => match.Groups[1].Value),
+            .. (
+                files
+                    .Open(RepositoryPath.Join(chart, HelmChart.FileName))
+                    ?.Yaml.Documents.FirstOrDefault()
+                    ?["dependencies"]?.Items
+                ?? []
+            )
+                .Select(d => (d["alias"] ?? d["name"])?.Text)
+                .OfType<string>(),
+            .. files
+                .GetPathsInFolder(RepositoryPath.Join(chart, "charts"))
+                .Where(path => RepositoryPath.GetFileName(path) == HelmChart.FileName)
+                .Select(path => RepositoryPath.GetFileName(RepositoryPath.GetFolder(path))),
+        ];
+
+    private static string[] ReadTopLevelKeys(string path, ScannedFiles files) =>
+        [.. (files.Open(path)?.Yaml.Documents.FirstOrDefault()?.Entries ?? []).Select(e => e.Key)];
+
+    [GeneratedRegex(@"\.Values\.(\w+)")]
+    private static partial Regex ValuesKeyRegex();
+}

@@ -1,0 +1,340 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>Represents the manifests that are deployed together to one cluster.</summary>
+/// <param name="Name">The folder or the variant name; empty if this is the only cluster.</param>
+/// <param name="Files">The plain manifests.</param>
+/// <param name="Rendered">The rendered charts and overlays.</param>
+internal sealed record ClusterContent(string Name, IReadOnlyList<ManifestFile> Files, IReadOnlyList<RenderedDeployment> Rendered)
+{
+    public string Id { get; init; } = CreateId(Name);
+
+    /// <summary>See <see cref="TargetDeclaration.OtherEnvironment"/>.</summary>
+    public string? OtherEnvironment { get; init; }
+
+    /// <summary>See <see cref="TargetDeclaration.IsVariant"/>.</summary>
+    public bool IsVariant { get; init; }
+
+    public IEnumerable<YamlNode> Objects => Rendered.SelectMany(d => d.Objects).Concat(Files.SelectMany(f => f.Yaml.Documents));
+
+    public static string CreateId(string folder) => folder.Length == 0 ? "k8s" : "k8s:" + folder;
+}
+
+/// <summary>
+/// Selects among alternative deployments of the same workloads. It prefers the analyzed environment, then the default variant,
+/// then the environment nearest to production. The selected deployments form one cluster. Each equally likely alternative, such
+/// as another production region, is analyzed as a separate cluster.
+/// </summary>
+internal sealed class VariantSelection
+{
+    private const int SeparateServiceDistance = 1;
+    private const int DefaultVariantDistance = 2;
+    private const int NoEnvironmentDistance = 10;
+
+    private readonly string _targetEnvironment;
+    private readonly OperatorCatalog _operators;
+    private readonly HashSet<RenderedDeployment> _separateServices;
+    private readonly HashSet<string> _usedClusterIds = [];
+
+    public VariantSelection(
+        string system,
+        IEnumerable<ManifestFile> plainManifests,
+        IReadOnlyList<RenderedDeployment> rendered,
+        string targetEnvironment,
+        OperatorCatalog operators
+    )
+    {
+        _operators = operators;
+        _targetEnvironment = targetEnvironment;
+        Files = [.. plainManifests];
+        _separateServices =
+        [
+            .. rendered
+                .Where(d => d.Origin == DeploymentOrigin.Convention)
+                .GroupBy(d => d.Folder)
+                .SelectMany(FindSeparateServices),
+        ];
+        var ordered = rendered
+            .OrderBy(GetEnvironmentDistance)
+            .ThenBy(d => d.Origin)
+            .ThenBy(d => EnvironmentNames.RemoveEnvironmentWords(d.Variant ?? "").Length > 0)
+            .ThenByDescending(d => d.Workloads.Count)
+            .ToList();
+        var distances = ordered.Where(d => d.Workloads.Count > 0).Select(GetEnvironmentDistance).ToList();
+        var nearest = distances.FirstOrDefault(
+            distance => distance is not (SeparateServiceDistance or DefaultVariantDistance or NoEnvironmentDistance),
+            distances.Contains(DefaultVariantDistance) ? DefaultVariantDistance : NoEnvironmentDistance
+        );
+        foreach (
+            var deployment in ordered.Where(d =>
+                GetEnvironmentDistance(d) <= Math.Max(DefaultVariantDistance, nearest)
+                && !SelectedDeployments.Exists(d.IsAlternativeTo)
+            )
+        )
+        {
+            SelectedDeployments.Add(deployment);
+        }
+
+        foreach (var folder in Files.Where(_ => SelectedDeployments.Count > 0).GroupBy(f => f.Folder).ToList())
+        {
+            ChoosePlainOrRendered(folder, ordered);
+        }
+
+        var rest = ordered.Except(SelectedDeployments).ToLookup(IsAsLikelyAsSelected);
+        OtherClusters.AddRange(
+            GroupIntoClusters(rest[true])
+                .Select(cluster =>
+                    CreateVariantCluster(system, GetDistinguishingName(cluster[0]), cluster) with
+                    {
+                        IsVariant = cluster.TrueForAll(DiffersOnlyInIngress),
+                    }
+                )
+        );
+        foreach (
+            var variant in rest[false].GroupBy(d => SelectedDeployments.Exists(j => j.Variant == d.Variant) ? null : d.Variant)
+        )
+        {
+            OtherClusters.AddRange(
+                variant.Key is null
+                    ? variant.DistinctBy(d => d.Folder).Select(CreateFolderCluster)
+                    : GroupIntoClusters(variant)
+                        .Select(cluster => CreateVariantCluster(system, variant.Key, cluster) with { IsVariant = true })
+            );
+        }
+    }
+
+    /// <summary>Gets the plain manifests that are deployed with <see cref="SelectedDeployments"/>.</summary>
+    public List<ManifestFile> Files { get; }
+
+    public List<RenderedDeployment> SelectedDeployments { get; } = [];
+
+    public List<ClusterContent> OtherClusters { get; } = [];
+
+    /// <summary>
+    /// For a chart that several services share, returns the variants that each run their own application image.
+    /// </summary>
+    private static IEnumerable<RenderedDeployment> FindSeparateServices(IEnumerable<RenderedDeployment> chartVariants) =>
+        chartVariants
+            .Where(d =>
+                d.Variant is not null && d.Workloads.HasImageNotIn(chartVariants.Where(o => o != d).Select(o => o.Workloads))
+            )
+            .ToList()
+            is { Count: > 1 } several
+            ? several
+            : [];
+
+    /// <summary>Adds each deployment to the first cluster that contains no alternative of it.</summary>
+    private static List<List<RenderedDeployment>> GroupIntoClusters(IEnumerable<RenderedDeployment> deployments)
+    {
+        var clusters = new List<List<RenderedDeployment>>();
+        foreach (
+            var deployment in deployments.Where(d =>
+                !clusters.Exists(c => c.Exists(o => d.IsAlternativeTo(o) && d.HasSameObjectsAs(o)))
+            )
+        )
+        {
+            if (clusters.Find(c => !c.Exists(deployment.IsAlternativeTo)) is { } free)
+            {
+                free.Add(deployment);
+            }
+            else
+            {
+                clusters.Add([deployment]);
+            }
+        }
+
+        return clusters;
+    }
+
+    /// <summary>Returns whether a deployment differs from its selected alternatives and is as likely to be deployed.</summary>
+    private bool IsAsLikelyAsSelected(RenderedDeployment deployment)
+    {
+        var alternatives = SelectedDeployments.FindAll(deployment.IsAlternativeTo);
+        if (alternatives.Count == 0)
+        {
+            return false;
+        }
+
+        var distance = GetEnvironmentDistance(deployment);
+        return distance <= DefaultVariantDistance
+            && alternatives.TrueForAll(selected => HasEqualEvidence(selected) && !deployment.HasSameObjectsAs(selected));
+
+        bool HasEqualEvidence(RenderedDeployment selected)
+        {
+            if (selected.Origin != deployment.Origin)
+            {
+                return deployment.Origin == DeploymentOrigin.Controller && selected.Origin != DeploymentOrigin.User;
+            }
+
+            if (IncludesOverlay(deployment, selected))
+            {
+                return true;
+            }
+
+            return GetEnvironmentDistance(selected) == distance
+                && (
+                    distance < DefaultVariantDistance
+                    || deployment.Origin == DeploymentOrigin.Controller
+                    || deployment.At == selected.At
+                    || AreSiblings(deployment, selected)
+                );
+        }
+    }
+
+    /// <summary>Returns whether a tool's unnamed variant differs from the selected deployments only in an Ingress.</summary>
+    private bool DiffersOnlyInIngress(RenderedDeployment deployment) =>
+        deployment is { Origin: DeploymentOrigin.Tool, Variant: null }
+        && SelectedDeployments
+            .FindAll(deployment.IsAlternativeTo)
+            .TrueForAll(r => deployment.HasSameObjectsAs(r, ignoredKind: "Ingress"));
+
+    /// <summary>
+    /// Returns whether one overlay includes another. Unless it names another environment, it belongs to the same one.
+    /// </summary>
+    private static bool IncludesOverlay(RenderedDeployment including, RenderedDeployment included) =>
+        included.Origin == DeploymentOrigin.Convention
+        && included.Format == "Kustomize"
+        && including.Context.OpenedPaths.Contains(included.At.Path);
+
+    /// <summary>
+    /// Returns whether two overlays are siblings with one base, such as <c>overlays/eu</c> and <c>overlays/us</c>.
+    /// </summary>
+    private static bool AreSiblings(RenderedDeployment one, RenderedDeployment other) =>
+        (one.Format, other.Format) is ("Kustomize", "Kustomize")
+        && RepositoryPath.GetFolder(one.Folder) == RepositoryPath.GetFolder(other.Folder)
+        && one.Workloads.Files.Overlaps(other.Workloads.Files);
+
+    private string GetDistinguishingName(RenderedDeployment deployment) =>
+        deployment
+            .EnvironmentHints.SelectMany(GetNameCandidates)
+            .Except(
+                SelectedDeployments
+                    .Where(deployment.IsAlternativeTo)
+                    .SelectMany(r => r.EnvironmentHints)
+                    .SelectMany(GetNameCandidates)
+            )
+            .FirstOrDefault()
+        ?? deployment.Variant
+        ?? "other";
+
+    private static IEnumerable<string> GetNameCandidates(string hint) =>
+        Enumerable.Reverse(hint.Split('/')).Select(ValuesFileMatcher.GetVariantName).Where(name => name.Length > 0);
+
+    /// <summary>Ranks a deployment by how far it is from the analyzed environment. Lower values are preferred.</summary>
+    private int GetEnvironmentDistance(RenderedDeployment deployment)
+    {
+        if (deployment.Origin == DeploymentOrigin.User)
+        {
+            return -1;
+        }
+
+        if (deployment.Variant is not { } variant)
+        {
+            return DefaultVariantDistance;
+        }
+
+        if (EnvironmentNames.FindEnvironmentName(variant, _targetEnvironment) is not { } environment)
+        {
+            return _separateServices.Contains(deployment) ? SeparateServiceDistance : NoEnvironmentDistance;
+        }
+
+        return EnvironmentNames.AreEquivalent(environment, _targetEnvironment)
+            ? 0
+            : DefaultVariantDistance + 1 + EnvironmentNames.GetRank(environment);
+    }
+
+    /// <summary>
+    /// Chooses between a folder of plain manifests and the rendered deployments of the same workloads. The plain manifests win if
+    /// the rendered ones belong to another environment, have fewer workloads or failed to render.
+    /// </summary>
+    private void ChoosePlainOrRendered(IGrouping<string, ManifestFile> folder, List<RenderedDeployment> rendered)
+    {
+        var workloads = new WorkloadSet(folder.SelectMany(f => f.Yaml.Documents), _operators);
+        var alternatives = SelectedDeployments.FindAll(d => d.Workloads.SharesNameOrImageWith(workloads));
+        var isTargetEnvironment =
+            EnvironmentNames.FindEnvironmentName(folder.Key, _targetEnvironment) is { } name
+            && EnvironmentNames.AreEquivalent(name, _targetEnvironment);
+        var isBetter = isTargetEnvironment || SelectedDeployments.Sum(j => j.Workloads.Count) < workloads.Count;
+        if (
+            alternatives.TrueForAll(d =>
+                GetEnvironmentDistance(d) > DefaultVariantDistance
+                || (
+                    GetEnvironmentDistance(d) == DefaultVariantDistance
+                    && d.Origin == DeploymentOrigin.Convention
+                    && (isBetter || d.Gaps.Any(g => g.IsError))
+                )
+            )
+        )
+        {
+            SelectedDeployments.RemoveAll(alternatives.Contains);
+            return;
+        }
+
+        // An application that only the plain manifests run is always analyzed. If it has its own files, they are analyzed
+        // together with the rendered deployments.
+        var renderedWorkloads = rendered.ConvertAll(d => d.Workloads);
+        var plainOnlyFiles = folder
+            .Where(f =>
+                new WorkloadSet(f.Yaml.Documents, _operators) is var fileWorkloads
+                && !alternatives.Exists(r => r.Workloads.SharesNameOrImageWith(fileWorkloads))
+            )
+            .ToHashSet();
+        var keepsPlainOnlyFiles = new WorkloadSet(plainOnlyFiles.SelectMany(f => f.Yaml.Documents), _operators).HasImageNotIn(
+            renderedWorkloads
+        );
+        Files.RemoveAll(f => f.Folder == folder.Key && !(keepsPlainOnlyFiles && plainOnlyFiles.Contains(f)));
+        OtherClusters.Add(
+            new(folder.Key.Length == 0 ? "." : folder.Key, [.. folder], [])
+            {
+                IsVariant =
+                    keepsPlainOnlyFiles
+                    || !workloads.HasImageNotIn(renderedWorkloads)
+                    || workloads.Names.IsSubsetOf(renderedWorkloads.SelectMany(k => k.Names)),
+            }
+        );
+    }
+
+    /// <summary>
+    /// Creates a variant's cluster, adding the selected deployments that have no variant or the same environment.
+    /// </summary>
+    private ClusterContent CreateVariantCluster(string system, string name, List<RenderedDeployment> deployments)
+    {
+        var files = Files.FindAll(f =>
+            new WorkloadSet(f.Yaml.Documents, _operators) is var plain
+            && !deployments.Exists(d => d.Workloads.SharesNameOrImageWith(plain))
+        );
+        var sharedDeployments = SelectedDeployments.Where(j =>
+            (j.Variant is null || GetEnvironmentDistance(j) == GetEnvironmentDistance(deployments[0]))
+            && !deployments.Exists(j.IsAlternativeTo)
+        );
+        return new(name, files, [.. deployments, .. sharedDeployments])
+        {
+            Id = IngressReader.ReserveUniqueId(_usedClusterIds, $"{ClusterContent.CreateId(system)}@{name}"),
+        };
+    }
+
+    /// <summary>Creates the cluster of a deployment that has no variant name of its own.</summary>
+    /// <remarks>
+    /// It is a separate system if it shares no files with its selected alternatives, and either shares only a few workload names
+    /// with them or is equally likely to be deployed.
+    /// </remarks>
+    private ClusterContent CreateFolderCluster(RenderedDeployment deployment)
+    {
+        var alternatives = SelectedDeployments.FindAll(deployment.IsAlternativeTo);
+        var sharedNameCount = deployment.Workloads.Names.Count(n => alternatives.Exists(r => r.Workloads.Names.Contains(n)));
+        var isSeparateSystem =
+            sharedNameCount * 2 <= deployment.Workloads.Count
+            || alternatives.TrueForAll(r =>
+                (r.Format, r.Origin, r.Variant) == (deployment.Format, deployment.Origin, deployment.Variant)
+            );
+        return new(deployment.Folder.Length == 0 ? "." : deployment.Folder, [], [deployment])
+        {
+            IsVariant =
+                sharedNameCount == 0
+                || !isSeparateSystem
+                || alternatives.Exists(r => r.Workloads.Files.Overlaps(deployment.Workloads.Files)),
+        };
+    }
+}

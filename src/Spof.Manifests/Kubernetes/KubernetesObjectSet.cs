@@ -1,0 +1,51 @@
+using Spof.Text;
+
+namespace Spof.Manifests.Kubernetes;
+
+/// <summary>Indexes the Kubernetes objects of a deployment target by kind and by name.</summary>
+internal sealed class KubernetesObjectSet
+{
+    private readonly Dictionary<string, List<KubernetesObject>> _byKind = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string, string, string), KubernetesObject> _byName = [];
+    private readonly HashSet<(string Namespace, string Name)> _createdSecrets;
+    private readonly Scanning.ManifestScanContext _reading;
+
+    public KubernetesObjectSet(IReadOnlyList<KubernetesObject> objects, Scanning.ManifestScanContext reading)
+    {
+        _reading = reading;
+        All = objects;
+        foreach (var item in objects)
+        {
+            _byName.TryAdd((item.Kind, item.Namespace, item.Name), item);
+            _byKind.GetOrAddNew(item.Kind).Add(item);
+        }
+
+        _createdSecrets =
+        [
+            .. GetByKind("ExternalSecret").Select(o => (o.Namespace, o.Spec?.Find("target", "name")?.Text ?? o.Name)),
+            .. GetByKind("SealedSecret").Select(o => (o.Namespace, o.Name)),
+        ];
+    }
+
+    /// <summary>All objects, ordered by path and position.</summary>
+    public IReadOnlyList<KubernetesObject> All { get; }
+
+    /// <summary>The catalog of operators whose custom resources are supported.</summary>
+    public OperatorCatalog Operators => _reading.Models.Operators;
+
+    public IReadOnlyList<KubernetesObject> GetByKind(string kind) => _byKind.TryGetValue(kind, out var found) ? found : [];
+
+    /// <summary>Reads each object separately, so that an internal error affects only that object.</summary>
+    public void ReadEach(IEnumerable<KubernetesObject> objects, Action<KubernetesObject> read)
+    {
+        foreach (var item in objects)
+        {
+            _reading.RunIsolated(item.At, "reading a Kubernetes object", () => read(item));
+        }
+    }
+
+    /// <summary>Determines whether an ExternalSecret or SealedSecret generates a Secret. Its values are unknown.</summary>
+    public bool IsGeneratedSecret(string ns, string name) => _createdSecrets.Contains((ns, name));
+
+    public KubernetesObject? Find(string kind, string ns, string name) => _byName.GetValueOrDefault((kind, ns, name));
+}

@@ -1,0 +1,67 @@
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Kubernetes;
+
+/// <summary>Recognizes malformed files that appear to contain Kubernetes objects, so that their errors are reported.</summary>
+internal static class MalformedManifestDetector
+{
+    /// <summary>Determines whether a file fails to parse but contains the keys <c>apiVersion</c> and <c>kind</c>.</summary>
+    public static bool IsMalformedManifest(ManifestFile file)
+    {
+        if (file.Yaml.FirstFatalError is null)
+        {
+            return false;
+        }
+
+        var isJson = ManifestFileExtensions.IsJson(file.Path);
+        return HasKey(file.Text, "apiVersion", isJson) && HasKey(file.Text, "kind", isJson);
+    }
+
+    /// <summary>Returns a gap for a document that looks like a workload but lacks a valid apiVersion and kind, or null.</summary>
+    public static Gap? FindMissingHeaderGap(ManifestFile file)
+    {
+        foreach (var document in file.Yaml.Documents)
+        {
+            var isObject =
+                document.Find("metadata", "name") is not null
+                && document["spec"] is YamlMapping spec
+                && (
+                    document["kind"]?.Text is { } kind && KubernetesObjectReader.IsControllerKind(kind)
+                    || spec.Find("template", "spec", "containers") is YamlSequence
+                );
+            if (isObject)
+            {
+                return new Gap(
+                    document.At,
+                    "Kubernetes: an object without a valid apiVersion and kind is not read",
+                    GapKind.Error
+                );
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Determines whether a key starts a line in YAML, or appears in quotes anywhere in JSON.</summary>
+    private static bool HasKey(string text, string key, bool isJson)
+    {
+        for (
+            var at = text.IndexOf(key, StringComparison.Ordinal);
+            at >= 0;
+            at = text.IndexOf(key, at + key.Length, StringComparison.Ordinal)
+        )
+        {
+            var isQuoted = at > 0 && text[at - 1] == '"';
+            var before = text.AsSpan(0, isQuoted ? at - 1 : at);
+            var lead = before[(before.LastIndexOf('\n') + 1)..].TrimStart("- ");
+            var after = text.AsSpan(at + key.Length);
+            after = isQuoted && after.StartsWith("\"") ? after[1..] : after;
+            if (after.TrimStart(' ').StartsWith(':') && (isJson ? isQuoted : lead.IsEmpty))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,146 @@
+using System.Text.RegularExpressions;
+using Spof.Files;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes;
+
+/// <summary>Tracks the files read, the remaining work budget and the gaps while one chart or overlay is rendered.</summary>
+/// <param name="reading">The state of the current scan.</param>
+/// <param name="format">The display name of the format, such as "Helm".</param>
+/// <param name="start">The file that defines or selects the chart or overlay.</param>
+internal sealed class RenderContext(ManifestScanContext reading, string format, SourcePosition start)
+{
+    private const int BudgetStepsPerObject = 300;
+
+    public ScannedFiles Files => reading.Files;
+
+    /// <summary>Gets the Kubernetes operators whose custom resources can be read.</summary>
+    public OperatorCatalog Operators => reading.Models.Operators;
+
+    public EvaluationBudget Budget { get; } = reading.Files.Budget.CreateUnitBudget(start, format);
+
+    public List<Gap> Gaps { get; } = [];
+
+    /// <summary>Gets the paths of the files that were opened.</summary>
+    public HashSet<string> OpenedPaths { get; } = [];
+
+    /// <summary>Opens a scanned file and records it as an input. Returns null if the file does not exist.</summary>
+    public ManifestFile? Open(string? path)
+    {
+        if (path is null || Files.Open(path) is not { } file)
+        {
+            return null;
+        }
+
+        OpenedPaths.Add(path);
+        reading.AddInput(path, format.ToLowerInvariant());
+        return file;
+    }
+
+    /// <exception cref="EvaluationException">The file is not among the scanned files.</exception>
+    public ManifestFile Open(string folder, Value relative) =>
+        Open(RepositoryPath.Resolve(folder, relative.Text ?? ""))
+        ?? throw new EvaluationException(
+            $"{DescribeFileReference(folder, relative.Text ?? "")} is not in the scanned files",
+            relative.At
+        );
+
+    /// <summary>Returns the YAML documents of a file and records a gap for each document that cannot be parsed.</summary>
+    /// <exception cref="EvaluationException">
+    /// A Helm values file cannot be parsed. Rendering without it would analyze a different system.
+    /// </exception>
+    public List<Value> ReadDocuments(ManifestFile file, bool isHelm = false)
+    {
+        Gaps.AddRange(
+            file.Yaml.Errors.Where(e => e.IsFatal)
+                .Select(e => e.ToGap())
+                .Select(gap => isHelm ? throw new EvaluationException(gap.Reason, gap.At) : gap)
+        );
+        return
+        [
+            .. file.Yaml.Documents.Select(document =>
+                Budget.SpendOnTraversal(new YamlValueConverter(isHelm, budget: Budget).ToValue(document))
+            ),
+        ];
+    }
+
+    /// <summary>Returns the Kubernetes objects in a document and charges the budget for analyzing each of them later.</summary>
+    /// <exception cref="EvaluationException">The budget is used up.</exception>
+    public List<Value> ExtractObjectsAndChargeBudget(Value document)
+    {
+        var objects = KubernetesValueExtensions.EnumerateObjects(document).ToList();
+        Budget.Spend((long)BudgetStepsPerObject * objects.Count);
+        return objects;
+    }
+
+    /// <summary>Runs one rendering step. A failure is recorded as a gap so that the remaining steps can continue.</summary>
+    public void RunStep(SourcePosition at, Action step)
+    {
+        try
+        {
+            step();
+        }
+        catch (EvaluationException failure)
+        {
+            var gap = new Gap(failure.Position ?? at, $"{format}: {failure.Message.TrimEnd('.')}.", GapKind.Error);
+            Gaps.Add(Budget.MarkIfStopped(gap, failure));
+        }
+        catch (RegexMatchTimeoutException)
+        {
+            Budget.Stop(ResourceMonitor.CpuTimeLimitName);
+        }
+        catch (Exception exception) when (!InternalErrors.IsCancellation(exception))
+        {
+            reading.AddGap(InternalErrors.ToGap(exception, at, $"rendering {format}"));
+        }
+    }
+
+    /// <summary>Reads and merges Helm values files. Later files override earlier ones.</summary>
+    /// <exception cref="EvaluationException">A file is not among the scanned files.</exception>
+    public Value ReadValuesFiles(string folder, params IEnumerable<Value> paths) =>
+        Helm.HelmValues.Merge(paths.SelectMany(path => ReadDocuments(Open(folder, path), isHelm: true)));
+
+    /// <summary>Applies the values files and <c>--set</c> options from the command line to the values of a release.</summary>
+    public Value ApplyCommandLineValues(Value values, string chart)
+    {
+        var all = Helm.HelmValues.Merge(
+            values,
+            ReadValuesFiles(
+                "",
+                Helm.HelmChart.ExcludeFilesOfOtherCharts(chart, reading.ConfiguredDeployments.ValuesFiles, Files)
+                    .Select(path => (Value)path)
+            )
+        );
+        var stated = reading.ConfiguredDeployments;
+        return Helm
+            .HelmValues.SetOptionNames.Zip([
+                stated.SetJsonArguments,
+                stated.SetArguments,
+                stated.SetStringArguments,
+                stated.SetFileArguments,
+                stated.SetLiteralArguments,
+            ])
+            .SelectMany(given => given.Second, (given, word) => (Option: given.First, Word: word))
+            .Aggregate(all, (sum, next) =>
+                Helm.HelmValues.ApplySetOption(sum, next.Option, next.Word, path => ReadContent(Open("", path)))
+            );
+
+        static Value ReadContent(ManifestFile file) => new(file.Text, file.Start);
+    }
+
+    /// <summary>
+    /// Describes a referenced file for a message. The reference may be a URL with a token, so URLs are not shown.
+    /// </summary>
+    private static string DescribeFileReference(string folder, string path)
+    {
+        if (!ManifestFileExtensions.IsYaml(path))
+        {
+            return "the referenced file";
+        }
+
+        var resolvedPath = path.Contains(':') ? null : RepositoryPath.Resolve(folder, path);
+        return $"'{resolvedPath ?? RepositoryPath.GetFileName(path)}'";
+    }
+}

@@ -1,0 +1,254 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Proxies.Traefik;
+
+/// <summary>Reads the routers of a Traefik 2 or 3 instance from its YAML files and the labels of other containers.</summary>
+internal sealed class TraefikRouteReader
+{
+    private const string LabelPrefix = "traefik.";
+
+    private static readonly string[] Protocols = ["http", "tcp"];
+
+    private readonly TraefikSettings _settings;
+    private readonly RouteCollector _collector;
+
+    private TraefikRouteReader(ContainerView proxy)
+    {
+        var start = new SourcePosition("traefik", 1);
+        _settings = new(start);
+        _collector = new(
+            new ProxyConfigSource("traefik", "", start, proxy.Scope, proxy.WorkloadId)
+            {
+                GetEnvironmentVariable = proxy.FindVariable,
+            }
+        );
+    }
+
+    /// <summary>Returns the routes of a Traefik container, or null if no router is found.</summary>
+    public static ProxyRoutes? Read(ContainerView proxy, IEnumerable<ContainerView> neighbors, Action<string, string> onRead)
+    {
+        var reader = new TraefikRouteReader(proxy);
+        foreach (var (text, at) in proxy.Arguments.Where(a => a.Text.StartsWith("--", StringComparison.Ordinal)))
+        {
+            var pair = text[2..].Split('=', 2);
+            reader._settings.Set(pair[0], pair.ElementAtOrDefault(1), at);
+        }
+
+        foreach (var file in proxy.Files)
+        {
+            reader.AddFileSettings(file, onRead);
+        }
+
+        foreach (var container in neighbors)
+        {
+            reader.AddLabelSettings(container);
+        }
+
+        foreach (var protocol in Protocols)
+        {
+            reader.AddRouters(protocol);
+        }
+
+        return reader._collector.ToRoutes() is { Routes.IsEmpty: false } routes ? routes : null;
+    }
+
+    private void AddFileSettings(IncludedConfig file, Action<string, string> onRead)
+    {
+        if (
+            ManifestFileExtensions.IsYaml(file.FileName)
+            && YamlReader.Read(file.Origin.Path, file.Text) is { Errors: [], Documents: [var document] }
+        )
+        {
+            onRead(file.Origin.Path, "traefik");
+            _settings.MergeYaml(document, file.Origin);
+        }
+        else if (file.Text.Contains("routers", StringComparison.Ordinal))
+        {
+            _collector.AddRoute(null, null, null, [], "only plain YAML files of Traefik are read", file.Origin, "routers");
+        }
+    }
+
+    /// <summary>Adds the settings from a container's labels.</summary>
+    /// <remarks>
+    /// The container becomes a server of each service that its labels name, or of an implicit service if they name none. Its
+    /// routers default to the first of these services.
+    /// </remarks>
+    private void AddLabelSettings(ContainerView container)
+    {
+        var containerSettings = new TraefikSettings(_settings.At);
+        var labels = container.Labels.Where(l => l.Key.StartsWith(LabelPrefix, StringComparison.OrdinalIgnoreCase)).ToList();
+        labels.ForEach(l => containerSettings.Set(l.Key[LabelPrefix.Length..], l.Value, l.At));
+        if (
+            "false".Equals(
+                (containerSettings["enable"] ?? _settings["providers.docker.exposedByDefault"])?.Text,
+                StringComparison.OrdinalIgnoreCase
+            )
+        )
+        {
+            return;
+        }
+
+        labels.ForEach(l => _settings.Set(l.Key[LabelPrefix.Length..], l.Value, l.At));
+        var host = RepositoryPath.GetFileName(container.WorkloadId);
+        var key = host.Replace('.', '-');
+        foreach (var protocol in Protocols.Where(containerSettings.Children.ContainsKey))
+        {
+            string[] services = [.. containerSettings.GetChildren($"{protocol}.services").Keys.DefaultIfEmpty(key)];
+            foreach (var balancer in services.Select(name => $"{protocol}.services.{name}.loadBalancer"))
+            {
+                var port = containerSettings[$"{balancer}.server.port"];
+                _settings.Set(
+                    $"{balancer}.servers.{key}.container",
+                    port is null ? host : $"{host}:{port.Text}",
+                    (port ?? containerSettings[protocol]!).At
+                );
+                if (container.HasHealthCheck)
+                {
+                    _settings.Set($"{balancer}.servers.{key}.checked", null, containerSettings[protocol]!.At);
+                }
+            }
+
+            foreach (
+                var (name, router) in containerSettings.GetChildren($"{protocol}.routers").Where(r => r.Value["service"] is null)
+            )
+            {
+                _settings.Set($"{protocol}.routers.{name}.service", services[0], router.At);
+            }
+        }
+    }
+
+    private void AddRouters(string protocol)
+    {
+        var (services, middlewares) = (
+            _settings.GetChildren($"{protocol}.services"),
+            _settings.GetChildren($"{protocol}.middlewares")
+        );
+        foreach (
+            var (name, router) in _settings
+                .GetChildren($"{protocol}.routers")
+                .Where(r => r.Value["service"]?.Text?.EndsWith("@internal", StringComparison.Ordinal) != true)
+        )
+        {
+            var routerMiddlewares = (router["middlewares"]?.ReferencedNames ?? [])
+                .Select(middlewares.GetValueOrDefault)
+                .OfType<TraefikSettings>()
+                .ToList();
+            var port = router["entryPoints"]?.ReferencedNames.ToArray() is [var entry]
+                ? ProxyAddressParser.ParseListenPort(_settings[$"entryPoints.{entry}.address"]?.Text ?? "")
+                : null;
+            var rule = router["rule"]?.Text ?? "";
+            var path =
+                protocol == "http" ? GetMatcherArgument(rule, "PathPrefix") ?? GetMatcherArgument(rule, "Path") ?? "/" : null;
+            var stripped = routerMiddlewares
+                .SelectMany(s => s["stripPrefix.prefixes"]?.ReferencedNames ?? [])
+                .FirstOrDefault(p => path?.StartsWith(p, StringComparison.Ordinal) == true);
+            var service = FindService(router["service"]);
+            var failoverPrimary = FindService(service?["failover.service"]);
+            var targetServices = GetTargetServices(service, failoverPrimary);
+            var backends = targetServices
+                .SelectMany(targetService =>
+                    (targetService?.GetChildren("loadBalancer.servers").Values.AsEnumerable() ?? [])
+                        .Select(server =>
+                            _collector.CreateBackend(
+                                (server["url"] ?? server["address"] ?? server["container"])?.Text ?? "",
+                                isBackup: failoverPrimary is not null && targetService != failoverPrimary,
+                                server.At
+                            )
+                        )
+                        .DefaultIfEmpty()
+                )
+                .ToList();
+            var reason =
+                backends.Contains(null) || backends.Count == 0
+                    ? "some servers of its service are not in the scanned files"
+                    : null;
+            var sentPath = stripped is null ? null : "/" + path![stripped.Length..].TrimStart('/');
+            Weakness? weakness = null;
+            if (reason is null)
+            {
+                TraefikSettings[] primaryServices = failoverPrimary is null
+                    ? [.. targetServices.OfType<TraefikSettings>()]
+                    : [failoverPrimary];
+                weakness = FindFailoverWeakness(service!, primaryServices, routerMiddlewares.Exists(s => s["retry"] is not null));
+            }
+            _collector.AddRoute(
+                port,
+                GetMatcherArgument(rule, "Host"),
+                path,
+                backends.OfType<BackendDeclaration>(),
+                reason,
+                router.At,
+                $"router {name}",
+                sentPath: sentPath,
+                weakness: weakness
+            );
+        }
+
+        TraefikSettings?[] GetTargetServices(TraefikSettings? service, TraefikSettings? primary)
+        {
+            if (primary is not null)
+            {
+                return [primary, FindService(service!["failover.fallback"])];
+            }
+
+            if (service?["weighted"] is { } weighted)
+            {
+                return
+                [
+                    .. weighted
+                        .GetChildren("services")
+                        .Values.Where(s => s["weight"]?.Text != "0")
+                        .Select(s => FindService(s["name"])),
+                ];
+            }
+
+            return [FindService(service?["mirroring.service"]) ?? service];
+        }
+        TraefikSettings? FindService(TraefikSettings? name) =>
+            services.GetValueOrDefault(name?.ReferencedNames.FirstOrDefault() ?? "");
+    }
+
+    /// <summary>Returns the failover weakness of a service, or null if it has none.</summary>
+    /// <remarks>
+    /// A weighted service detects failed child services only if it has its own health check. The Docker provider removes a
+    /// container that has exited or fails its container health check.
+    /// </remarks>
+    private static Weakness? FindFailoverWeakness(TraefikSettings service, TraefikSettings[] childServices, bool hasRetry)
+    {
+        var lacksWeightedCheck =
+            childServices.Length > 1
+            && service["weighted.healthCheck"] is null
+            && childServices.Any(p => p.GetChildren("loadBalancer.servers").Count == 1);
+        var fix = BackendFailover.CreateHealthCheckFix(
+            $"Add a 'healthCheck' to the load balancer{(lacksWeightedCheck ? ", and 'healthCheck: {}' to the weighted service" : "")}."
+        );
+        var servers = service.GetChildren("loadBalancer.servers").Values;
+        var skipsRefusingServers =
+            (hasRetry && service["failover"] is null && childServices.All(p => p["loadBalancer.sticky"] is null))
+            || service["loadBalancer.passiveHealthCheck"] is not null
+            || servers.Any(s => s["container"] is not null)
+            || (service["failover"] is null && childServices.Sum(p => p.GetChildren("loadBalancer.servers").Count) == 1);
+        if (
+            (!lacksWeightedCheck && childServices.All(p => p["loadBalancer.healthCheck"] is not null))
+            || (servers.Count > 0 && servers.All(s => s["checked"] is not null))
+        )
+        {
+            return null;
+        }
+
+        return skipsRefusingServers
+            ? BackendFailover.CreatePartialFailoverWeakness("Traefik", detectsHangs: false, detectsErrors: false, fix)
+            : BackendFailover.CreateNoFailoverWeakness("Traefik", fix);
+    }
+
+    /// <summary>
+    /// Returns the argument of a matcher that occurs exactly once in a rule and is not negated; otherwise, null.
+    /// </summary>
+    private static string? GetMatcherArgument(string rule, string matcher) =>
+        rule.Split(matcher + "(") is [not [.., '!'], var rest]
+        && rest.Split('`', '"') is ["", var argument, ..]
+        && !argument.Contains('$')
+            ? argument
+            : null;
+}

@@ -1,0 +1,67 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Proxies.Yarp;
+
+/// <summary>
+/// Finds the workloads that are YARP gateways. A workload is one if its image is named after a project whose settings contain
+/// routes, ignoring case and punctuation.
+/// </summary>
+internal sealed class YarpGatewayFinder
+{
+    private readonly ManifestScanContext _reading;
+    private readonly YarpConfigParser? _parser;
+    private readonly ILookup<string, string> _foldersByName;
+
+    public YarpGatewayFinder(IReadOnlyList<IProxyConfigParser> parsers, ManifestScanContext reading)
+    {
+        _reading = reading;
+        _parser = parsers.OfType<YarpConfigParser>().FirstOrDefault();
+        var withRoutes = reading
+            .Files.Paths.Where(p =>
+                RepositoryPath.GetFileName(p) == "appsettings.json"
+                && reading.Files.Open(p) is { } file
+                && _parser?.CanParse(p, file.Text) == true
+            )
+            .Select(RepositoryPath.GetFolder)
+            .ToHashSet(StringComparer.Ordinal);
+        var named =
+            from path in withRoutes.Count == 0 ? [] : reading.Files.Paths
+            where path.EndsWith("proj", StringComparison.OrdinalIgnoreCase)
+            let folder = RepositoryPath.GetFolder(path)
+            where withRoutes.Contains(folder)
+            from name in new[] { RepositoryPath.GetFileName(folder), Path.GetFileNameWithoutExtension(path) }
+            select (Name: NormalizeName(name), Folder: folder);
+        _foldersByName = named
+            .Where(n => n.Name.Length > 0)
+            .Distinct()
+            .ToLookup(n => n.Name, n => n.Folder, StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns the routes of a gateway container, or null unless its image name matches exactly one project.</summary>
+    public ProxyRoutes? ReadRoutes(ContainerView container)
+    {
+        if (_foldersByName.Count == 0 || _foldersByName[NormalizeName(container.ImageName)].ToList() is not [var folder])
+        {
+            return null;
+        }
+
+        var routes = YarpProjectReader.Read(
+            folder,
+            _parser!,
+            container.Scope,
+            container.WorkloadId,
+            container.FindVariable,
+            _reading
+        );
+        return routes is null ? null : routes with { Routes = [.. routes.Routes.Select(WithResolvedCertainty)] };
+    }
+
+    private static RouteDeclaration WithResolvedCertainty(RouteDeclaration route) =>
+        route with
+        {
+            At = route.At with { How = EvidenceCertainty.Resolved },
+        };
+
+    private static string NormalizeName(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
+}

@@ -1,0 +1,62 @@
+using Spof.Files;
+using Spof.Manifests.Compose;
+
+namespace Spof.Manifests.Scanning;
+
+/// <summary>Lists the files below a root that may hold manifests.</summary>
+internal static class ManifestFileLister
+{
+    /// <returns>
+    /// The relative paths with forward slashes in ordinal order, a gap for each skipped folder or link, and the target of each
+    /// folder link.
+    /// </returns>
+    public static (List<string> Paths, List<Gap> Gaps, Dictionary<string, string> Links) List(
+        ManifestReaderOptions options,
+        CancellationToken cancellation
+    )
+    {
+        var root = new ScanRoot(options.Root);
+        var include = new PathGlobSet(options.Include);
+        var isExcluded = new PathGlobSet(options.Exclude).CreateFullPathPredicate(root);
+        var gaps = new List<Gap>();
+        var synthesized = new List<string>();
+        var links = new Dictionary<string, string>();
+        var walk = new FolderWalker(root, gaps)
+        {
+            IncludeHiddenFolders = true,
+            ShouldSkipFolder = isExcluded,
+            OnFolderLink = (link, target) => links[root.GetRelativePath(link)] = root.GetRelativePath(target),
+            OnToolOutputFolder = (folder, entries) =>
+            {
+                synthesized.AddRange(ToolFolderClassifier.GetCdkTemplatePaths(folder, entries));
+                if (entries.FirstOrDefault(e => IsManifestFileName(e.Name)) is { } manifest && !isExcluded(manifest.FullName))
+                {
+                    gaps.Add(
+                        new Gap(
+                            root.CreatePosition(folder),
+                            $"The folder is not read, because a build or a package manager generated it. It contains '{manifest.Name}'.",
+                            GapKind.Note
+                        )
+                    );
+                }
+            },
+        };
+        var paths = walk.EnumerateFiles(root.Path, cancellation)
+            .ToList()
+            .Concat(synthesized)
+            .Where(f => !isExcluded(f))
+            .Select(root.GetRelativePath)
+            .Where(p => include.IsEmpty || include.IsMatch(p) || DeploymentModels.IsCatalogFile(p))
+            .ToList();
+        paths.Sort(StringComparer.Ordinal);
+        return (paths, gaps, links);
+    }
+
+    /// <summary>Returns whether a file name alone identifies a manifest.</summary>
+    private static bool IsManifestFileName(string name) =>
+        ComposeFileName.Parse(name) is not null
+        || Kubernetes.Kustomize.KustomizeBuilder.IsKustomization(name)
+        || name is "Chart.yaml"
+        || name.EndsWith(".tf", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".bicep", StringComparison.OrdinalIgnoreCase);
+}

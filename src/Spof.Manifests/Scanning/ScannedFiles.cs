@@ -1,0 +1,130 @@
+using Spof.Files;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Values;
+using Spof.Text;
+
+namespace Spof.Manifests.Scanning;
+
+/// <summary>The files of the scanned tree; a file is read when first opened.</summary>
+internal sealed class ScannedFiles
+{
+    private readonly string _root;
+    private readonly long _maxFileSize;
+    private readonly HashSet<string> _pathSet;
+    private readonly Dictionary<string, ManifestFile?> _opened = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _pathsAddedToBudget = new(StringComparer.Ordinal);
+    private readonly List<Gap> _gaps = [];
+    private readonly Dictionary<string, Suppression[]> _suppressions = new(StringComparer.Ordinal);
+
+    public ScannedFiles(string root, IReadOnlyList<string> paths, long maxFileSize)
+    {
+        _root = Path.GetFullPath(root);
+        _maxFileSize = maxFileSize;
+        Paths = paths;
+        _pathSet = new HashSet<string>(paths, StringComparer.Ordinal);
+    }
+
+    /// <summary>Gets all paths, relative to the root, in ordinal order.</summary>
+    public IReadOnlyList<string> Paths { get; }
+
+    /// <summary>
+    /// Gets the target of each symbolic link to a scanned folder. No entry of <see cref="Paths"/> contains a link.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> FolderLinks { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Gets the work budget of the scan, which grows with each file that is opened.</summary>
+    public ManifestBudget Budget { get; init; } = new(new());
+
+    /// <summary>Gets a gap for each file that could not be opened so far.</summary>
+    public IEnumerable<Gap> Gaps => _gaps;
+
+    /// <summary>Returns the suppressions in a file, or none if the file has not been opened.</summary>
+    public Suppression[] GetSuppressions(string path) => _suppressions.GetValueOrDefault(path, []);
+
+    public bool Contains(string path) => _pathSet.Contains(path);
+
+    /// <summary>Returns the paths that start with a prefix, such as a folder path that ends with a slash.</summary>
+    public IEnumerable<string> GetPathsWithPrefix(string prefix)
+    {
+        var (low, high) = (0, Paths.Count);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = string.CompareOrdinal(Paths[middle], prefix) < 0 ? (middle + 1, high) : (low, middle);
+        }
+
+        return Paths.Skip(low).TakeWhile(p => p.StartsWith(prefix, StringComparison.Ordinal));
+    }
+
+    /// <summary>
+    /// Opens a text file. Returns null if it was not scanned or is unreadable; the latter is recorded as a gap.
+    /// </summary>
+    public ManifestFile? Open(string path) => _pathSet.Contains(path) ? _opened.GetOrAdd(path, Load) : null;
+
+    /// <summary>Opens a scanned binary file.</summary>
+    /// <exception cref="IOException">The file cannot be opened.</exception>
+    public Stream OpenBytes(string path) =>
+        AddFileToBudget(
+            RegularFile.OpenRead(Path.Combine(_root, _pathSet.Contains(path) ? path : throw new FileNotFoundException()))
+        );
+
+    /// <summary>Returns the paths in a folder and its subfolders.</summary>
+    public IEnumerable<string> GetPathsInFolder(string folder) => GetPathsWithPrefix(folder.Length == 0 ? "" : folder + "/");
+
+    /// <summary>Returns the paths in a folder and its subfolders, following one level of symbolic links.</summary>
+    public IEnumerable<string> GetPathsFollowingLinks(string folder) =>
+        GetPathsInFolder(folder)
+            .Concat(
+                from link in FolderLinks
+                where link.Key.StartsWith(folder.Length == 0 ? "" : folder + "/", StringComparison.Ordinal)
+                from path in GetPathsInFolder(link.Value)
+                select link.Key + path[link.Value.Length..]
+            );
+
+    /// <summary>Returns the real location of a path that may contain a symbolic link to a folder.</summary>
+    public string ResolveLinks(string path) =>
+        FolderLinks.Count > 0 && RepositoryPath.GetAncestorFolders(path + "/").FirstOrDefault(FolderLinks.ContainsKey) is { } link
+            ? FolderLinks[link] + path[link.Length..]
+            : path;
+
+    private ManifestFile? Load(string path)
+    {
+        try
+        {
+            using var stream = RegularFile.OpenRead(Path.Combine(_root, path));
+            if (stream.Length > _maxFileSize)
+            {
+                return ReportUnreadable(path, $"The file is larger than {_maxFileSize} bytes and is not read.", GapKind.Unread);
+            }
+
+            var text = RegularFile.ReadText(AddFileToBudget(stream));
+            _suppressions.GetOrAdd(path, _ => SuppressionReader.Read(path, text));
+            return text.Contains('\0', StringComparison.Ordinal)
+                ? ReportUnreadable(path, "The file is not text and is not read.", GapKind.Unread)
+                : new ManifestFile(path, text, () => Load(path)?.Text ?? "", Budget.CreateUnitBudget(new(path, 1), "YAML"));
+        }
+        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
+        {
+            return ReportUnreadable(path, "File cannot be read: it cannot be opened.", GapKind.Error);
+        }
+    }
+
+    /// <summary>Increases the budget once per file, regardless of how many links refer to it.</summary>
+    private FileStream AddFileToBudget(FileStream file)
+    {
+        var path = new FileInfo(file.Name).LinkTarget is null ? file.Name : SymbolicLinkResolver.Resolve(file.Name);
+        if (path is not null && _pathsAddedToBudget.Add(path))
+        {
+            Budget.ScanBudget.AddInput(path, file.Length);
+            Budget.ScanBudget.AddSteps(file.Length);
+        }
+
+        return file;
+    }
+
+    private ManifestFile? ReportUnreadable(string path, string reason, GapKind kind)
+    {
+        _gaps.Add(new Gap(new SourcePosition(path, 1), reason, kind));
+        return null;
+    }
+}

@@ -1,0 +1,226 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Spof.Model.Json;
+
+/// <summary>
+/// Serializes the entries of a program as one Base64 value for the cache. Their evidence chains repeat the same locations and
+/// made up nine tenths of the cache as plain JSON. Each string or evidence step is written once and then referenced by number.
+/// Only the build that wrote the data can read it.
+/// </summary>
+internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<ProgramEntry>>
+{
+    private const int NullMarker = 0;
+    private const int NewValueMarker = 1;
+
+    /// <summary>The reference number of the first value. Lower numbers are markers.</summary>
+    private const int FirstReferenceNumber = 2;
+
+    /// <summary>The typical packed size of one entry, used for the initial buffer capacity.</summary>
+    private const int TypicalBytesPerEntry = 400;
+
+    /// <summary>Caches packed entries, because they are written both with their program and with the whole model.</summary>
+    private readonly ConditionalWeakTable<ProgramEntry[], MemoryStream> _packedEntriesCache = [];
+
+    public override void Write(Utf8JsonWriter writer, ImmutableArray<ProgramEntry> value, JsonSerializerOptions options)
+    {
+        var bytes = _packedEntriesCache.GetValue(ImmutableCollectionsMarshal.AsArray(value)!, Pack);
+        writer.WriteBase64StringValue(bytes.GetBuffer().AsSpan(0, (int)bytes.Length));
+    }
+
+    private static MemoryStream Pack(ProgramEntry[] entries)
+    {
+        var bytes = new MemoryStream(entries.Length * TypicalBytesPerEntry);
+        using var packer = new EntryPacker(bytes);
+        packer.Pack(ImmutableCollectionsMarshal.AsImmutableArray(entries), packer.Pack);
+        return bytes;
+    }
+
+    public override ImmutableArray<ProgramEntry> Read(
+        ref Utf8JsonReader reader,
+        Type typeToConvert,
+        JsonSerializerOptions options
+    )
+    {
+        using var unpacker = new EntryUnpacker(new MemoryStream(reader.GetBytesFromBase64()));
+        return unpacker.ReadArray(unpacker.ReadEntry);
+    }
+
+    private sealed class EntryPacker(Stream output) : BinaryWriter(output, Encoding.UTF8, leaveOpen: true)
+    {
+        private readonly Dictionary<object, int> _referenceNumbers = new(ReferenceEqualityComparer.Instance);
+
+        public void Pack<T>(ImmutableArray<T> values, Action<T> pack)
+        {
+            Write7BitEncodedInt(values.Length);
+            foreach (var value in values)
+            {
+                pack(value);
+            }
+        }
+
+        public void Pack(ProgramEntry entry)
+        {
+            Write((byte)entry.Kind);
+            Write(entry.Name);
+            Pack(entry.Needs, Pack);
+            Pack(entry.At);
+            Pack(entry.Unknowns, Pack);
+            Pack(entry.When, Pack);
+        }
+
+        private void Pack(SettingCondition? condition)
+        {
+            Pack(condition?.Key);
+            if (condition is not null)
+            {
+                Pack(condition.Values, Pack);
+                Write(condition.IsOneOf);
+                Pack(condition.And);
+            }
+        }
+
+        private void Pack(ProgramEntryDependency need)
+        {
+            Pack(need.Dependency);
+            Write((byte)need.Level);
+            Write((byte)need.Access);
+            Pack(need.Reason);
+            Pack(need.Chain, Pack);
+            Pack(need.When);
+
+            Pack(need.Route);
+            Write(need.IsOfIntegration);
+            Write(need.IsFallback);
+        }
+
+        private void Pack(UnknownFact unknown)
+        {
+            Pack(unknown.What);
+            Pack(unknown.Reason);
+            Pack(unknown.At);
+        }
+
+        private void Pack(Evidence? hop)
+        {
+            if (WriteReference(hop))
+            {
+                Write((byte)hop.Layer);
+                Pack(hop.At);
+                Write(hop.Text);
+                Write((byte)hop.How);
+            }
+        }
+
+        private void Pack(SourcePosition? at)
+        {
+            Pack(at?.Path);
+            if (at is not null)
+            {
+                Write7BitEncodedInt(at.Line);
+                Write7BitEncodedInt(at.Column);
+            }
+        }
+
+        private void Pack(string? name)
+        {
+            if (WriteReference(name))
+            {
+                Write(name);
+            }
+        }
+
+        /// <summary>Writes a marker or a reference number. Returns true if the value is new and must be written next.</summary>
+        private bool WriteReference([NotNullWhen(true)] object? value)
+        {
+            var number = NullMarker;
+            if (value is not null)
+            {
+                number = _referenceNumbers.TryAdd(value, FirstReferenceNumber + _referenceNumbers.Count)
+                    ? NewValueMarker
+                    : _referenceNumbers[value];
+            }
+            Write7BitEncodedInt(number);
+            return number == NewValueMarker;
+        }
+    }
+
+    private sealed class EntryUnpacker(Stream input) : BinaryReader(input)
+    {
+        private readonly List<object?> _values = [];
+
+        public ImmutableArray<T> ReadArray<T>(Func<T> readItem)
+        {
+            var values = ImmutableArray.CreateBuilder<T>(Read7BitEncodedInt());
+            while (values.Count < values.Capacity)
+            {
+                values.Add(readItem());
+            }
+
+            return values.MoveToImmutable();
+        }
+
+        public ProgramEntry ReadEntry() =>
+            new(
+                (EntryKind)ReadByte(),
+                ReadString(),
+                ReadArray(ReadDependency),
+                ReadEvidence(),
+                ReadArray(() => new UnknownFact(ReadSharedString()!, ReadSharedString()!, ReadPosition()))
+            )
+            {
+                When = ReadArray(() => ReadCondition()!),
+            };
+
+        private SettingCondition? ReadCondition() =>
+            ReadSharedString() is { } key
+                ? new(key, ReadArray(() => ReadSharedString()!), ReadBoolean()) { And = ReadCondition() }
+                : null;
+
+        private ProgramEntryDependency ReadDependency() =>
+            new(
+                ReadSharedString()!,
+                (DependencyImpact)ReadByte(),
+                (AccessModes)ReadByte(),
+                ReadSharedString(),
+                ReadArray(() => ReadEvidence()!)
+            )
+            {
+                When = ReadCondition(),
+                Route = ReadSharedString(),
+                IsOfIntegration = ReadBoolean(),
+                IsFallback = ReadBoolean(),
+            };
+
+        private Evidence? ReadEvidence() =>
+            ReadSharedValue(() =>
+                new Evidence((EvidenceLayer)ReadByte(), ReadPosition()!, ReadString(), (EvidenceCertainty)ReadByte())
+            );
+
+        private SourcePosition? ReadPosition() =>
+            ReadSharedString() is { } path ? new(path, Read7BitEncodedInt(), Read7BitEncodedInt()) : null;
+
+        private string? ReadSharedString() => ReadSharedValue(ReadString);
+
+        private T? ReadSharedValue<T>(Func<T> read)
+            where T : class
+        {
+            var number = Read7BitEncodedInt();
+            if (number != NewValueMarker)
+            {
+                return number == NullMarker ? null : (T?)_values[number - FirstReferenceNumber];
+            }
+
+            // Reserve the slot first, because nested values have higher reference numbers.
+            var index = _values.Count;
+            _values.Add(null);
+            var value = read();
+            _values[index] = value;
+            return value;
+        }
+    }
+}

@@ -1,0 +1,11 @@
+namespace Spof.Model;
+
+/// <summary>A catalog file outside the scanned folder whose models apply to the manifests.</summary>
+/// <param name="Path">The path that messages show.</param>
+/// <param name="Text">The JSON text.</param>
+/// <param name="Package">The ID of the package that contains the file, or null.</param>
+public sealed record ExternalCatalogFile(string Path, string Text, string? Package = null)
+{
+    /// <summary>The name of a catalog file in a repository.</summary>
+    public const string FileName = CatalogFormat.FileName;
+}

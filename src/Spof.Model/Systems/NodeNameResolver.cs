@@ -1,0 +1,95 @@
+namespace Spof.Model;
+
+/// <summary>A component or failure domain with the names by which users can refer to it.</summary>
+/// <param name="Id">The logical id.</param>
+/// <param name="Name">The short name.</param>
+/// <param name="Aliases">The other ids of the same node.</param>
+public sealed record NamedNode(string Id, string Name, ImmutableArray<string> Aliases)
+{
+    public static NamedNode FromComponent(Component component) => new(component.Id, component.Name, component.Aliases);
+
+    public static NamedNode FromDomain(FailureDomain domain) => new(domain.Id, domain.Name, []);
+
+    /// <summary>Returns all components and failure domains of a target.</summary>
+    public static IEnumerable<NamedNode> GetAllInTarget(DeploymentTarget target) =>
+        target.Components.Select(FromComponent).Concat(target.Domains.Select(FromDomain));
+
+    internal IEnumerable<string> Ids => Aliases.Prepend(Id);
+}
+
+/// <summary>Resolves the node names that users write on the command line and in settings.</summary>
+public static class NodeNameResolver
+{
+    /// <summary>
+    /// Returns the ids of the nodes that the text refers to. It tries ids and aliases, then names, then id or alias suffixes
+    /// after a slash or colon. More than one result means that the text is ambiguous.
+    /// </summary>
+    public static ImmutableArray<string> Find(IReadOnlyCollection<NamedNode> nodes, string text)
+    {
+        var found = nodes.Where(n => n.Ids.Contains(text, StringComparer.Ordinal)).ToArray();
+        if (found.Length == 0)
+        {
+            found = [.. nodes.Where(n => n.Name == text)];
+        }
+
+        if (found.Length == 0)
+        {
+            found = [.. nodes.Where(n => n.Ids.Any(id => EndsWithSegments(id, text)))];
+        }
+
+        return [.. found.Select(n => n.Id).Distinct().Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>Returns the ids of the nodes whose names resemble the last segment of the text, best match first.</summary>
+    public static ImmutableArray<string> FindSimilar(IEnumerable<NamedNode> nodes, string text, int maxResults = 3)
+    {
+        var wanted = GetLastSegment(text.TrimEnd('*').TrimEnd('/', ':')).ToLowerInvariant();
+        if (wanted.Length == 0)
+        {
+            return [];
+        }
+
+        var maxDistance = Math.Max(1, wanted.Length / 4);
+        var candidates = nodes.Select(n =>
+            (
+                n.Id,
+                Distance: n.Ids.Select(GetLastSegment)
+                    .Append(n.Name)
+                    .Min(name => GetNameDistance(name.ToLowerInvariant(), wanted))
+            )
+        );
+        var ranked = candidates
+            .Where(n => n.Distance <= maxDistance)
+            .OrderBy(n => n.Distance)
+            .ThenBy(n => n.Id, StringComparer.Ordinal);
+        return [.. ranked.Select(n => n.Id).Distinct().Take(maxResults)];
+    }
+
+    /// <summary>
+    /// Formats a suggestion, such as "; did you mean 'k8s:shop/StatefulSet/orders-db'?"; empty if there is none.
+    /// </summary>
+    public static string FormatSuggestion(IEnumerable<NamedNode> nodes, string text) => FormatSuggestion([.. nodes], [text]);
+
+    /// <summary>
+    /// Formats one suggestion for several texts, such as "; did you mean 'host:api.stripe.com', and 'host:api.adyen.com'?".
+    /// </summary>
+    public static string FormatSuggestion(IReadOnlyCollection<NamedNode> nodes, IEnumerable<string> texts)
+    {
+        string[] near =
+        [
+            .. texts.Select(t => string.Join(" or ", FindSimilar(nodes, t).Select(n => $"'{n}'"))).Where(n => n.Length > 0),
+        ];
+        return near.Length == 0 ? "" : $"; did you mean {string.Join(", and ", near)}?";
+    }
+
+    private static int GetNameDistance(string name, string wanted) =>
+        name.Contains(wanted, StringComparison.Ordinal)
+            ? Math.Min(1, name.Length - wanted.Length)
+            : EditDistance.Compute(name, wanted);
+
+    /// <summary>Returns the part of an id after the last slash or colon.</summary>
+    internal static string GetLastSegment(string id) => id[(id.LastIndexOfAny(['/', ':']) + 1)..];
+
+    private static bool EndsWithSegments(string id, string text) =>
+        id.Length > text.Length && id.EndsWith(text, StringComparison.Ordinal) && (id[^(text.Length + 1)] is '/' or ':');
+}

@@ -1,0 +1,102 @@
+namespace Spof.Reporting;
+
+/// <summary>Represents the dependency of one program entry, such as a route or a consumer, on one remote component.</summary>
+/// <param name="Program">The name of the program.</param>
+/// <param name="Entry">The method and path for a route; otherwise the kind of the entry and its handler type.</param>
+/// <param name="Dependency">
+/// The technology, followed by the configuration key of the address, the host or the client name. May also be
+/// <see cref="NoDependency"/> or <see cref="UnresolvedDependency"/>.
+/// </param>
+/// <param name="Strength">
+/// The strength: <c>hard</c>, <c>soft</c>, <c>start</c>, <c>unknown</c>, or <c>none</c> if the entry makes no remote call.
+/// </param>
+/// <param name="Reason">The reason why the dependency is not hard; null for a hard dependency.</param>
+/// <param name="CallPath">The locations along the call path. The last one is the remote call.</param>
+public sealed record EntryDependencyRow(
+    string Program,
+    string Entry,
+    string Dependency,
+    string Strength,
+    string? Reason,
+    ImmutableArray<SourcePosition> CallPath
+)
+{
+    /// <summary>The kind of the entry.</summary>
+    public EntryKind Kind { get; init; }
+
+    /// <summary>True if the client was matched by name, because the compiler had no symbol for it.</summary>
+    public bool IsInferred { get; init; }
+
+    /// <summary>The value of <see cref="Dependency"/> if the entry makes no remote call.</summary>
+    public const string NoDependency = "-";
+
+    /// <summary>The value of <see cref="Dependency"/> if the entry has a call that could not be resolved.</summary>
+    public const string UnresolvedDependency = "*";
+
+    /// <summary>Returns the rows of a system by program and entry point, with the required dependencies first.</summary>
+    /// <param name="projects">
+    /// The projects, including the dependencies of their referenced projects. If a program occurs with several configurations,
+    /// the strongest dependency of each entry point is returned.
+    /// </param>
+    public static ImmutableArray<EntryDependencyRow> FromProjects(ImmutableArray<CodeProject> projects) =>
+        [.. projects.GroupBy(project => project.Id).SelectMany(variants => CreateRows([.. variants]))];
+
+    private static IEnumerable<EntryDependencyRow> CreateRows(CodeProject[] variants)
+    {
+        var dependencies = variants.SelectMany(program => program.Dependencies).ToLookup(dependency => dependency.Id);
+        return variants
+            .SelectMany(program => program.Entries)
+            .GroupBy(entry => (entry.Name, entry.At?.At))
+            .SelectMany(entries => CreateRows(variants[0].AssemblyName, [.. entries], dependencies));
+    }
+
+    private static IEnumerable<EntryDependencyRow> CreateRows(
+        string program,
+        ProgramEntry[] variants,
+        ILookup<string, CodeDependency> dependencies
+    )
+    {
+        var entry = variants[0];
+        var empty = new EntryDependencyRow(
+            program,
+            entry.Name,
+            NoDependency,
+            "none",
+            null,
+            entry.At is { At: var at } ? [at] : []
+        )
+        {
+            Kind = entry.Kind,
+        };
+        var calls =
+            from need in variants.SelectMany(variant => variant.Needs)
+            let dependency = dependencies[need.Dependency].FirstOrDefault()
+            group (Need: need, Dependency: dependency) by dependency is null
+                ? need.Dependency
+                : FormatDependencyName(dependency) into same
+            let strongest = same.MaxBy(call => call.Need.Level)
+            select empty with
+            {
+                Dependency = same.Key,
+                Strength = strongest.Need.Level.ToString().ToLowerInvariant(),
+                Reason = strongest.Need.Reason,
+                CallPath = [.. strongest.Need.Chain.Select(evidence => evidence.At)],
+                IsInferred = strongest.Dependency?.Evidence is [{ How: EvidenceCertainty.Inferred }, ..],
+            };
+        var unresolved = entry.Unknowns.Select(call =>
+            empty with
+            {
+                Dependency = UnresolvedDependency,
+                Strength = "unknown",
+                Reason = call.Reason,
+            }
+        );
+        return calls.Concat(unresolved).DefaultIfEmpty(empty);
+    }
+
+    private static string FormatDependencyName(CodeDependency dependency) =>
+        char.ToUpperInvariant(dependency.Technology[0])
+        + dependency.Technology[1..]
+        + ":"
+        + (dependency.Address.Key ?? dependency.Address.Endpoints.FirstOrDefault()?.Host ?? dependency.Name);
+}

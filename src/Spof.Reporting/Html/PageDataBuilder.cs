@@ -1,0 +1,238 @@
+using Spof.Analysis;
+using Spof.Text;
+
+namespace Spof.Reporting;
+
+/// <summary>Converts an assessment to the data that the HTML report shows for each analyzed target.</summary>
+internal sealed class PageDataBuilder(Assessment assessment, string version)
+{
+    /// <summary>The maximum number of findings, and of rows per table. The JSON result is not limited.</summary>
+    public const int MaxRows = 1000;
+
+    /// <summary>
+    /// The maximum number of services whose summary and dependencies are resolved, which is slow in a large system.
+    /// </summary>
+    private const int MaxServiceSummaries = 200;
+
+    private const int MaxUrgentFindings = 50;
+    private const int MaxListedNames = 12;
+    private const int MaxClauseLength = 70;
+
+    /// <summary>
+    /// The maximum total number of components in the models of the fixes. Each simulated fix needs its own model.
+    /// </summary>
+    private const int MaxComponentsInFixModels = 3000;
+
+    private readonly (DeploymentTarget Target, ComponentMap Map)[] _analyzedTargets =
+    [
+        .. assessment
+            .System.AnalyzedTargets.DefaultIfEmpty(
+                new()
+                {
+                    Id = "",
+                    Name = "",
+                    Kind = TargetKind.Code,
+                }
+            )
+            .Select(t => (t, new ComponentMap(t))),
+    ];
+
+    private readonly OwnershipResolver _ownership = new(assessment.System);
+    private readonly ScanHeadline _headline = new(assessment);
+    private readonly Dictionary<DeploymentTarget, ServiceSummarizer> _summaries = new(ReferenceEqualityComparer.Instance);
+
+    public PageTargetOverview[] CreateOverview() =>
+        Array.ConvertAll(_analyzedTargets, one => CreateOverview(one.Target, one.Map));
+
+    public PageTargetDetails[] CreateDetails() => Array.ConvertAll(_analyzedTargets, one => CreateDetails(one.Target, one.Map));
+
+    private PageFinding DescribeFinding(Finding finding) =>
+        new(
+            DisplayText.FormatAcceptCommand(finding, assessment.System),
+            finding.RuleId,
+            DisplayText.Describe<FindingLevel>(finding.Level),
+            DisplayText.GetFindingState(finding, assessment),
+            finding.NodeId,
+            finding.NodeName,
+            finding.Message,
+            ImpactText.GetVerb(finding),
+            [.. finding.Services.Take(MaxUrgentFindings).Select(s => ImpactText.DescribeRoutes(s, MaxListedNames))],
+            finding.Fix,
+            string.Join(
+                "; ",
+                finding
+                    .Unknowns.Take(3)
+                    .Select(unknown => "unknown " + DisplayText.Describe(unknown))
+                    .Prepend(finding.LevelReason)
+            ),
+            [
+                .. finding.Chain.Select(hop => new PageEvidence(
+                    DisplayText.Describe(hop.Layer),
+                    $"{hop.At}",
+                    hop.Text,
+                    hop.How == EvidenceCertainty.Inferred,
+                    DisplayText.Describe(_ownership.FindByPosition(hop.At))
+                )),
+            ]
+        );
+
+    private List<Finding> GetFindings(DeploymentTarget target) =>
+        [.. assessment.AnalyzedFindings.Where(f => (f.TargetId ?? target.Id) == target.Id)];
+
+    private PageTargetOverview CreateOverview(DeploymentTarget target, ComponentMap map)
+    {
+        var findings = GetFindings(target);
+        var levels = findings
+            .Where(ScanHeadline.IsSpof)
+            .DistinctBy(f => f.NodeId)
+            .ToDictionary(f => f.NodeId, f => DisplayText.Describe<FindingLevel>(f.Level));
+        var summaries = GetSummaries(target);
+        var urgent = findings.Where(f => f is { IsAccepted: false, Level: >= FindingLevel.Warning }).Take(MaxUrgentFindings);
+        return new(
+            target.Name,
+            Phrases.Capitalize($"{_headline}."),
+            DescribeLead(),
+            [
+                new("Errors", $"{_headline.Findings.Count(f => f.Level == FindingLevel.Error)}", "findings"),
+                new("Warnings", $"{_headline.Findings.Count(f => f.Level == FindingLevel.Warning)}", "findings"),
+                new("Accepted risks", $"{assessment.AnalyzedFindings.Count(f => f.IsAccepted)}", "accepted"),
+                new("Coverage", DisplayText.FormatCoverage(assessment.System.Coverage.Share), "coverage"),
+            ],
+            [.. summaries.Services.Take(MaxServiceSummaries).Select(summaries.Summarize).Select(DescribeService)],
+            summaries.Services.Length,
+            [.. urgent.Select(DescribeUrgentFinding)],
+            Array.ConvertAll(map.Components, part => new PageComponent(
+                part.Id,
+                part.Name,
+                DisplayText.Describe(part.Kind),
+                DisplayText.Describe(part),
+                part.CanFail ? part.Instances.Min : null,
+                levels.GetValueOrDefault(part.Id),
+                [.. part.Placements.Where(p => !p.Shares.IsEmpty).MinBy(p => p.Kind)?.Shares ?? []],
+                DisplayText.Describe(_ownership.FindByComponent(part))
+            )),
+            [.. map.Edges.SelectMany(edge => new[] { edge.From, edge.To, (int)edge.Strength })],
+            [
+                .. target.Domains.Select(domain => new PageDomain(
+                    domain.Id,
+                    domain.Name,
+                    DisplayText.Describe(domain.Kind),
+                    domain.ParentId,
+                    levels.GetValueOrDefault(domain.Id)
+                )),
+            ]
+        );
+    }
+
+    private ServiceSummarizer GetSummaries(DeploymentTarget target) => _summaries.GetOrAdd(target, _ => new(assessment, target));
+
+    private string DescribeLead()
+    {
+        if (TopRecommendation.Find(assessment) is { } fix)
+        {
+            return $"Fix first: {fix}";
+        }
+
+        return assessment.Basis switch
+        {
+            AssessmentBasis.TooLittle => "Too little is known about the deployment. The Coverage tab shows what is missing.",
+            AssessmentBasis.CodeAlone => "Without a deployment, the replica counts are unknown.",
+            _ when _headline.IsAllClear => "All inputs were read, and all calls are resolved.",
+            _ => "See the Findings and Coverage tabs for what is unknown.",
+        };
+    }
+
+    private static PageService DescribeService(ServiceSummary summary)
+    {
+        var tone = summary.Health switch
+        {
+            ServiceHealth.AtRisk => "error",
+            ServiceHealth.Redundant => "up",
+            _ => "open",
+        };
+        return new(
+            summary.Service.Id,
+            summary.Service.Name,
+            summary.Size,
+            [.. summary.Clauses.Select(clause => Phrases.FormatToFit(MaxClauseLength, MaxListedNames, clause.Format))],
+            tone
+        );
+    }
+
+    private static PageUrgentFinding DescribeUrgentFinding(Finding finding)
+    {
+        var impact = finding.IsAboutFailure
+            ? ImpactText.Describe(finding, MaxListedNames) ?? $"{ImpactText.GetVerb(finding)} all of its own work."
+            : Phrases.GetFirstSentence(finding.Message);
+        return new(
+            finding.NodeId,
+            finding.NodeName,
+            DisplayText.Describe<FindingLevel>(finding.Level),
+            impact,
+            Remedy.GetAction(finding.Fix)
+        );
+    }
+
+    private PageRoute[][] DescribeRoutes(DeploymentTarget target, FailureSimulationModel model)
+    {
+        var summaries = GetSummaries(target);
+        var positions = model.Components.Index().ToDictionary(c => c.Item, c => c.Index, StringComparer.Ordinal);
+        return
+        [
+            .. summaries.Services.Select(
+                (service, position) =>
+                    service.Routes.Select(route => DescribeRoute(service, route, position < MaxServiceSummaries)).ToArray()
+            ),
+        ];
+
+        PageRoute DescribeRoute(Service service, ServiceRoute route, bool hasDependencies)
+        {
+            var dependencies = hasDependencies ? summaries.Resolver.Resolve(service, route) : [];
+            return new(
+                route.Backend is null ? route.Name : $"{route.Name} of {route.Backend}",
+                [.. route.ComponentIds.Select(id => positions[id])],
+                [
+                    .. dependencies.GroupBy(
+                        d => d.Kind,
+                        (kind, same) =>
+                            $"{DisplayText.Describe(kind)} {Phrases.FormatList(same.Select(d => d.Name), MaxListedNames)}"
+                    ),
+                ]
+            );
+        }
+    }
+
+    private static string DescribeEffect(Advice fix, ChangeEffectText effects)
+    {
+        var survivors = ChangeEffectText.DescribeSurvivors(fix) is { } text ? $"Then {text}. " : "";
+        var savings = fix.Effect.Gains.IsEmpty ? "" : $"Saves {effects.DescribeSavings(fix.Effect, 2)}. ";
+        return $"{survivors}{savings}Cost: {fix.Effect.Cost:0.##}.";
+    }
+
+    private PageTargetDetails CreateDetails(DeploymentTarget target, ComponentMap map)
+    {
+        var (findings, effects) = (GetFindings(target), new ChangeEffectText(target));
+        var targetAssessment = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) ?? new() { TargetId = target.Id };
+        var model = new FailureSimulationModel(assessment.System, target);
+        return new(
+            model,
+            DescribeRoutes(target, model),
+            [.. GetSummaries(target).Services.Select(service => service.Name)],
+            target
+                .Components.Where(c => c.PartOf is not null && map.FindIndex(c.Id) is not null)
+                .ToDictionary(c => c.Id, c => map.FindIndex(c.Id)!.Value),
+            [.. findings.Take(MaxRows).Select(DescribeFinding)],
+            findings.Count,
+            [.. targetAssessment.Advice.Take(MaxRows).Select(DescribeFix)],
+            new PageTables(assessment.System, target, targetAssessment).CreateTablesByTab(findings, version)
+        );
+
+        PageFix DescribeFix(Advice fix, int rank)
+        {
+            var effect = DescribeEffect(fix, effects);
+            var canSimulate = (rank + 1) * target.Components.Length <= MaxComponentsInFixModels;
+            var fixedModel = canSimulate ? new FailureSimulationModel(assessment.System, target, fix.Id) : null;
+            return new(fix.Id, fix.NodeId, fix.Text, fix.Caution, effect, fixedModel);
+        }
+    }
+}

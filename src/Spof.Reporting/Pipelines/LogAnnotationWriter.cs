@@ -1,0 +1,81 @@
+namespace Spof.Reporting;
+
+/// <summary>Writes findings as log lines that editors and CI systems recognize. Baseline findings are omitted.</summary>
+public static class LogAnnotationWriter
+{
+    /// <summary>The number of annotations per severity that GitHub shows for one step.</summary>
+    private const int MaxGitHubAnnotationsPerSeverity = 10;
+
+    /// <summary>
+    /// Writes compiler-style lines. The problem matchers of editors and setup-dotnet require the final brackets.
+    /// </summary>
+    public static void WriteMsBuild(TextWriter output, Assessment assessment, RunContext run)
+    {
+        var system = SafeText.MakeSafe(assessment.System.Name).Replace('[', '(').Replace(']', ')');
+        foreach (var finding in GetNewFindings(assessment))
+        {
+            var at = run.GetLocation(finding);
+            var level = finding.Level == FindingLevel.Note ? "info" : SarifText.FormatSeverity(finding.Level);
+            output.WriteLine(
+                $"{SafeText.MakeSafe(at.Path, 1000)}({at.Line},{at.Column}): {level} {finding.RuleId}: {SafeText.MakeSafe(finding.Message, 1000).Replace('[', '(').Replace(']', ')')} [{system}]"
+            );
+        }
+    }
+
+    /// <summary>Writes errors and warnings as GitHub Actions workflow commands.</summary>
+    public static void WriteGitHub(TextWriter output, Assessment assessment, RunContext run)
+    {
+        foreach (
+            var same in GetNewFindings(assessment)
+                .Where(f => f.Level >= FindingLevel.Warning)
+                .GroupBy(f => SarifText.FormatSeverity(f.Level))
+        )
+        {
+            var shown =
+                same.Count() > MaxGitHubAnnotationsPerSeverity
+                    ? MaxGitHubAnnotationsPerSeverity - 1
+                    : MaxGitHubAnnotationsPerSeverity;
+            foreach (var finding in same.Take(shown))
+            {
+                var at = run.GetLocation(finding);
+                output.WriteLine(
+                    $"::{same.Key} file={EscapeProperty(at.Path)},line={at.Line},col={at.Column},title={EscapeProperty(ImpactText.GetTitle(finding))}::{EscapeData(finding.Message)}"
+                );
+            }
+
+            if (same.Count() > shown)
+            {
+                output.WriteLine($"::{same.Key}::{same.Count() - shown} more in the summary");
+            }
+        }
+
+        static string EscapeData(string text) => SafeText.MakeSafe(text, 2000).Replace("%", "%25", StringComparison.Ordinal);
+        static string EscapeProperty(string text) =>
+            EscapeData(text).Replace(":", "%3A", StringComparison.Ordinal).Replace(",", "%2C", StringComparison.Ordinal);
+    }
+
+    /// <summary>Writes errors and warnings as Azure Pipelines logging commands.</summary>
+    public static void WriteAzure(TextWriter output, Assessment assessment, RunContext run)
+    {
+        Finding[] findings = [.. GetNewFindings(assessment).Where(f => f.Level >= FindingLevel.Warning)];
+        foreach (var finding in findings)
+        {
+            var at = run.GetLocation(finding);
+            output.WriteLine(
+                $"##vso[task.logissue type={SarifText.FormatSeverity(finding.Level)};sourcepath={EscapeProperty(at.Path)};linenumber={at.Line};columnnumber={at.Column};code={finding.RuleId}]{EscapeData(finding.Message)}"
+            );
+        }
+
+        if (findings.Length > 0 && run.ExitCode == 0)
+        {
+            output.WriteLine("##vso[task.complete result=SucceededWithIssues]");
+        }
+
+        static string EscapeData(string text) => SafeText.MakeSafe(text, 2000).Replace("%", "%AZP25", StringComparison.Ordinal);
+        static string EscapeProperty(string text) =>
+            EscapeData(text).Replace(";", "%3B", StringComparison.Ordinal).Replace("]", "%5D", StringComparison.Ordinal);
+    }
+
+    private static IEnumerable<Finding> GetNewFindings(Assessment assessment) =>
+        assessment.UnacceptedFindings.Where(f => !f.IsInBaseline);
+}

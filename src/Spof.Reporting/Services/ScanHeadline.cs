@@ -1,0 +1,96 @@
+namespace Spof.Reporting;
+
+/// <summary>Summarizes a scan in one sentence. All reports take their counts from this class.</summary>
+internal sealed class ScanHeadline
+{
+    private readonly Assessment _assessment;
+
+    public ScanHeadline(Assessment assessment)
+    {
+        _assessment = assessment;
+        Findings = [.. assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning)];
+        SpofCount = Findings.Count(IsSpof);
+        PossibleSpofCount = assessment.UnacceptedFindings.Count(f =>
+            f is { Verdict: OutageCertainty.Possible, Class: <= FailureClass.ThirdParty, Nodes.IsEmpty: true }
+        );
+    }
+
+    /// <summary>The errors and warnings that are not accepted, the most urgent first.</summary>
+    public ImmutableArray<Finding> Findings { get; }
+
+    /// <summary>The number of <see cref="Findings"/> that report a single point of failure.</summary>
+    public int SpofCount { get; }
+
+    /// <summary>The number of components that are single points of failure if an unknown value is unfavorable.</summary>
+    public int PossibleSpofCount { get; }
+
+    /// <summary>True if the deployment was analyzed with full coverage and has no certain or possible SPOF.</summary>
+    public bool IsAllClear =>
+        _assessment.Basis == AssessmentBasis.Deployment
+        && SpofCount + PossibleSpofCount == 0
+        && !(_assessment.System.Coverage.Share < 1);
+
+    /// <summary>
+    /// Returns true for an error or warning about one component or domain whose failure takes services down or blocks their
+    /// startup.
+    /// </summary>
+    public static bool IsSpof(Finding finding) =>
+        finding
+            is {
+                IsAboutFailure: true,
+                Nodes.IsEmpty: true,
+                Stops.IsEmpty: false,
+                Verdict: OutageCertainty.Certain,
+                Level: >= FindingLevel.Warning
+            };
+
+    /// <summary>Returns the counts of errors and warnings, such as "8 errors, 4 warnings"; empty when there are none.</summary>
+    public string FormatSeverityCounts() =>
+        string.Join(
+            ", ",
+            Findings
+                .GroupBy(f => f.Level)
+                .OrderByDescending(g => g.Key)
+                .Select(g =>
+                    Phrases.FormatCount(g.Count(), SarifText.FormatSeverity(g.Key), SarifText.FormatSeverity(g.Key) + "s")
+                )
+        );
+
+    /// <summary>
+    /// Returns the result in lower case and without a period, such as "12 single points of failure, 1 possible".
+    /// </summary>
+    public override string ToString()
+    {
+        var parts = new List<string>();
+        if (_assessment.Basis != AssessmentBasis.Deployment)
+        {
+            parts.Add(_assessment.Basis == AssessmentBasis.TooLittle ? "inconclusive" : "code only, no deployment found");
+        }
+
+        if (SpofCount > 0)
+        {
+            parts.Add(Phrases.FormatCount(SpofCount, "single point of failure", "single points of failure"));
+        }
+        else if (_assessment.AnalyzedFindings.Count(IsSpof) is > 0 and var accepted)
+        {
+            parts.Add(Phrases.FormatCount(accepted, "accepted single point of failure", "accepted single points of failure"));
+        }
+        else if (_assessment.Basis == AssessmentBasis.Deployment)
+        {
+            parts.Add(IsAllClear ? "no single point of failure" : "no confirmed single point of failure");
+        }
+
+        if (PossibleSpofCount > 0 && _assessment.Basis == AssessmentBasis.Deployment)
+        {
+            parts.Add($"{PossibleSpofCount} possible");
+        }
+
+        if (Findings.Length > SpofCount)
+        {
+            var other = SpofCount > 0 ? "other finding" : "finding";
+            parts.Add(Phrases.FormatCount(Findings.Length - SpofCount, other, other + "s"));
+        }
+
+        return string.Join(", ", parts);
+    }
+}

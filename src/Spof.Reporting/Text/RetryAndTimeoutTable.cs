@@ -1,0 +1,76 @@
+using System.Globalization;
+
+namespace Spof.Reporting;
+
+/// <summary>Writes the retry amplification of each service, and whether inner timeouts expire before outer ones.</summary>
+internal sealed class RetryAndTimeoutTable(TextWriter output, Assessment assessment)
+{
+    private const int NameWidth = 22;
+    private const int CallsWidth = 24;
+    private const int TimeoutsWidth = 14;
+
+    /// <summary>Writes the services that have a problem or, with <paramref name="includeHealthy"/>, all that have any data.</summary>
+    public void Write(bool includeHealthy)
+    {
+        var isFirst = true;
+        foreach (var target in assessment.System.AnalyzedTargets)
+        {
+            var requests = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id)?.Requests ?? [];
+            var services = new ServiceMap(target);
+            var entryNames = target
+                .EntryPoints.DistinctBy(e => e.Id)
+                .ToDictionary(e => e.Id, services.GetLabel, StringComparer.Ordinal);
+            var rows = requests
+                .Where(r => HasRetryOrTimeoutProblem(r) || (includeHealthy && (r.HopsTimed > 0 || r.Most is not null)))
+                .GroupBy(r => entryNames.GetValueOrDefault(r.EntryPointId, r.EntryPointId))
+                .Select(same => same.MaxBy(r => (r.Unlimited.Length, r.Late.Length, r.Most?.Calls ?? 1))!);
+            foreach (var request in rows)
+            {
+                if (isFirst)
+                {
+                    output.WriteLine("Retries and timeouts of the worst request of each service");
+                    WriteRow("service", "most calls", "timeouts", "circuit breakers");
+                    isFirst = false;
+                }
+
+                WriteRow(
+                    entryNames.GetValueOrDefault(request.EntryPointId, request.EntryPointId),
+                    DescribeMaxCalls(request, services),
+                    DescribeTimeouts(request),
+                    DescribeCircuitBreakers(request)
+                );
+            }
+        }
+
+        if (!isFirst)
+        {
+            output.WriteLine();
+        }
+    }
+
+    private static bool HasRetryOrTimeoutProblem(RequestAssessment request) =>
+        !request.Late.IsEmpty || !request.Unlimited.IsEmpty || request.Most?.Path.Count(h => h.Attempts > 1) > 1;
+
+    private static string DescribeMaxCalls(RequestAssessment request, ServiceMap services) =>
+        request.Most is { } most
+            ? $"{most.Calls.ToString("0", CultureInfo.InvariantCulture)} of {services.GetName(most.ComponentId)}"
+            : "1 each";
+
+    private static string DescribeTimeouts(RequestAssessment request) =>
+        request switch
+        {
+            { Unlimited.IsEmpty: false } => $"{request.Unlimited.Length} missing",
+            { Late.IsEmpty: false } => $"{request.Late.Length} out of order",
+            _ => request.HopsTimed == request.Hops ? "in order" : $"{request.HopsTimed} of {request.Hops} known",
+        };
+
+    private static string DescribeCircuitBreakers(RequestAssessment request) =>
+        request.HopsRepeated == 0 ? "no retries" : $"{request.HopsBroken} of {request.HopsRepeated}";
+
+    private void WriteRow(string entryPoint, string calls, string timeouts, string breakers) =>
+        output.WriteLine(
+            $"{WrappedText.Indent}{FormatCell(entryPoint, NameWidth)}  {FormatCell(calls, CallsWidth)}  {FormatCell(timeouts, TimeoutsWidth)}  {breakers}".TrimEnd()
+        );
+
+    private static string FormatCell(string text, int width) => SafeText.MakeSafe(text).PadRight(width);
+}

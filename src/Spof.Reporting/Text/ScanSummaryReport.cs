@@ -1,0 +1,147 @@
+namespace Spof.Reporting;
+
+/// <summary>
+/// Writes a scan summary that fits on one screen: the headline, the services, the most urgent findings, the top recommendation
+/// and the follow-up commands. Items that do not fit are counted instead of truncated.
+/// </summary>
+/// <param name="output">The writer to write to.</param>
+/// <param name="assessment">The analysis result.</param>
+/// <param name="screen">The width and color support of the terminal.</param>
+/// <param name="commands">The builder of the suggested follow-up commands.</param>
+public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, TerminalStyle screen, FollowUpCommands commands)
+{
+    /// <summary>The maximum number of rows. The quality gate's line follows them, for a total of 25.</summary>
+    private const int MaxRows = 24;
+
+    private const int MaxGapLines = 3;
+    private const int MaxHeaderLines = 4;
+    private const int MinServiceLines = 5;
+
+    public void Write()
+    {
+        var services = new ServiceTable(assessment, screen, commands);
+        Finding[] findings = [.. new ScanHeadline(assessment).Findings.OrderBy(f => f.IsInBaseline)];
+        var header = FormatHeader(services.Count);
+        var footer = FormatFooter(findings);
+
+        // Reserve a minimal service table, give the findings the remaining rows, then let the services use any unused rows.
+        var room = MaxRows - screen.CountRows(header) - screen.CountRows(footer) - 1;
+        var reserved = services.Count == 0 ? 0 : Math.Min(services.Count, Math.Min(MinServiceLines, room / 3)) + 1;
+        var findingLines = new FindingList(assessment, findings, screen).Format(Math.Max(1, room - reserved - 1));
+        room -= findingLines.Count == 0 ? 0 : screen.CountRows(findingLines) + 1;
+        var serviceLines = services.Format(Math.Max(1, room - 1));
+
+        List<string>[] blocks = [header, serviceLines, findingLines, footer];
+        output.WriteLine(
+            string.Join(
+                output.NewLine + output.NewLine,
+                blocks.Where(b => b.Count > 0).Select(b => string.Join(output.NewLine, b))
+            )
+        );
+    }
+
+    private List<string> FormatHeader(int serviceCount)
+    {
+        var header = new ScanHeader(assessment, screen, commands);
+        var lines = header.FormatTitle(serviceCount);
+        var titleLines = lines.Count;
+
+        // A setting in spof.yml that has no effect changes the result, so it comes before the gaps.
+        var remarks = assessment
+            .System.Remarks.Select(remark => $"{(remark.IsError ? "! " : "")}{remark.At}: {remark.Text}")
+            .ToArray();
+        var shownRemarks = AddSentencesThatFit(lines, remarks);
+        if (shownRemarks < remarks.Length)
+        {
+            lines.AddRange(
+                Wrap(
+                    $"{Phrases.FormatCount(remarks.Length - shownRemarks, "more remark", "more remarks")}: {commands.FormatScanCommand("-v", "normal")}"
+                )
+            );
+        }
+
+        var gaps = header.GetGaps();
+        var hidden = gaps.Length - AddSentencesThatFit(lines, gaps);
+        if (hidden > 0)
+        {
+            lines.Add($"spof doctor lists {Phrases.FormatCount(hidden, "more gap", "more gaps")}");
+        }
+
+        // The first sentence names the other targets. The second compares a variant and is dropped if the header is full.
+        var alternatives = header.DescribeAlternatives().Select(Wrap).ToArray();
+        lines.InsertRange(titleLines, alternatives.Take(lines.Count < MaxHeaderLines ? 2 : 1).SelectMany(wrapped => wrapped));
+        return lines;
+    }
+
+    /// <summary>Adds at least one sentence, and more up to <see cref="MaxGapLines"/> lines. Returns the number added.</summary>
+    private int AddSentencesThatFit(List<string> lines, string[] sentences)
+    {
+        var limit = lines.Count + MaxGapLines;
+        var count = 0;
+        foreach (var wrapped in sentences.Select(Wrap).TakeWhile(wrapped => count == 0 || lines.Count + wrapped.Count <= limit))
+        {
+            lines.AddRange(wrapped);
+            count++;
+        }
+
+        return count;
+    }
+
+    private List<string> FormatFooter(Finding[] findings)
+    {
+        var lines = new List<string>();
+        if (assessment.Changes is { } changes)
+        {
+            lines.AddRange(Wrap($"Compared with the baseline: {ChangeText.FormatCounts(assessment, changes)}"));
+        }
+
+        var fix = TopRecommendation.Find(assessment);
+        if (fix is not null)
+        {
+            lines.AddRange(WrappedText.Wrap("Fix first: ", fix.ToString(), screen.Width));
+        }
+
+        var first = findings.FirstOrDefault(f => f.NodeId == fix?.Advice.NodeId)
+            ?? findings.FirstOrDefault(f => f.Class <= FailureClass.ThirdParty);
+        string[] next = [.. GetNextCommands(first ?? findings.FirstOrDefault())];
+        if (next.Length > 0)
+        {
+            lines.Add(
+                SafeText.MakeSafe(
+                    Phrases.FormatToFit(screen.Width, next.Length, most => "Next: " + string.Join(" · ", next.Take(most))),
+                    2000
+                )
+            );
+        }
+
+        return lines;
+    }
+
+    private IEnumerable<string> GetNextCommands(Finding? first)
+    {
+        if (commands.SaveResultCommand is { } keep)
+        {
+            yield return keep;
+        }
+
+        if (first is { Class: not null, Nodes.IsEmpty: true })
+        {
+            var name = DisplayText.GetUniqueName(assessment.System.Targets.First(t => t.Id == first.TargetId), first.NodeId);
+            yield return commands.FormatExplainCommand(name);
+            yield return commands.FormatFailCommand(name);
+        }
+        else if (first is not null)
+        {
+            yield return commands.FormatExplainCommand(first.Fingerprint[..8]);
+        }
+
+        if (!assessment.System.Targets.IsEmpty)
+        {
+            yield return first is null
+                ? commands.FormatScanCommand("-v", "detailed")
+                : commands.FormatScanCommand("-o", "report.html");
+        }
+    }
+
+    private List<string> Wrap(string text) => WrappedText.Wrap("", text, screen.Width);
+}

@@ -1,0 +1,88 @@
+using System.Text.Json;
+using Spof.Analysis.Changes;
+using Spof.Model.Json;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Baselines;
+
+/// <summary>
+/// Loads a baseline from a baseline file, from a scan result, or by scanning a commit with the current options.
+/// </summary>
+/// <param name="root">The root of the repository.</param>
+/// <param name="createScanRequest">Creates the scan request for a copy of that root.</param>
+/// <param name="cancellationToken">Cancels the copy and the scan.</param>
+internal sealed class BaselineLoader(
+    string root,
+    Func<string, ScanRequest> createScanRequest,
+    CancellationToken cancellationToken
+)
+{
+    /// <summary>The file that <c>spof baseline create</c> writes by default, relative to the scanned folder.</summary>
+    public const string DefaultBaselineFile = ".spof/baseline.json";
+
+    /// <summary>The prefix that marks a name as a Git ref, even if a file has the same name.</summary>
+    public const string RefPrefix = "git:";
+
+    /// <summary>Reads a baseline file or the result of a scan.</summary>
+    /// <exception cref="UserError">The file does not exist, or is neither a baseline nor a scan result.</exception>
+    public static Baseline LoadFile(string path)
+    {
+        try
+        {
+            var text = File.Exists(path)
+                ? File.ReadAllBytes(CommandLinePath.Validate(path))
+                : throw new UserError($"'{path}' does not exist. Run 'spof baseline create' to create a baseline.");
+            return BaselineJson.Read(text) ?? BaselineBuilder.Build(SpofJson.Read(new MemoryStream(text)));
+        }
+        catch (JsonException problem)
+        {
+            throw new UserError($"'{path}' is not a baseline or a result of 'spof scan': {problem.Message}");
+        }
+    }
+
+    /// <summary>Reads a baseline or result file, or scans a commit.</summary>
+    /// <param name="name">A path or a Git ref. With <see cref="RefPrefix"/>, it is always a ref.</param>
+    /// <exception cref="UserError">The name is both a file and a ref, or cannot be read as either.</exception>
+    public async Task<BaselineVersion> LoadFileOrCommitAsync(string name)
+    {
+        var isFile =
+            !name.StartsWith(RefPrefix, StringComparison.Ordinal)
+            && (File.Exists(name) || name.EndsWith(".json", StringComparison.OrdinalIgnoreCase));
+        if (!isFile)
+        {
+            return await LoadCommitAsync(name, fromMergeBase: false);
+        }
+
+        // A pull request could add a file that is named like its base branch.
+        if (File.Exists(name) && Git.IsCommitName(root, name))
+        {
+            throw new UserError(
+                $"'{name}' is both a file and a Git ref. Write {RefPrefix}{name} for the commit, or ./{name} for the file."
+            );
+        }
+
+        return new(LoadFile(name));
+    }
+
+    /// <inheritdoc cref="GitCommitCopy.Create"/>
+    public async Task<BaselineVersion> LoadCommitAsync(string reference, bool fromMergeBase)
+    {
+        reference = reference.StartsWith(RefPrefix, StringComparison.Ordinal) ? reference[RefPrefix.Length..] : reference;
+        using var copy = GitCommitCopy.Create(root, reference, fromMergeBase, cancellationToken);
+        try
+        {
+            var request = createScanRequest(copy.Root);
+            return Directory.Exists(request.Folder)
+                ? new(
+                    BaselineBuilder.Build(await ScanPipeline.RunAsync(request, null, cancellationToken)),
+                    copy.Commit,
+                    request.Settings
+                )
+                : new(Baseline.Empty);
+        }
+        catch (Exception problem) when (problem is UserError or SettingsException)
+        {
+            throw new UserError($"In '{reference}': {problem.Message}");
+        }
+    }
+}

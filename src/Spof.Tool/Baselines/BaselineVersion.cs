@@ -1,0 +1,92 @@
+using Spof.Analysis;
+using Spof.Analysis.Changes;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Baselines;
+
+/// <summary>Represents the state of a system before a change, loaded from a file or a commit.</summary>
+/// <param name="Baseline">The findings and components of that state.</param>
+/// <param name="Commit">The hash of the commit; null for a file.</param>
+/// <param name="Settings">The settings that the commit was scanned with; null for a file.</param>
+internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null, SpofSettings? Settings = null)
+{
+    /// <summary>
+    /// Compares the working tree with this version. For a commit, it also finds what a change of <c>spof.yml</c> hides, and moves
+    /// each new finding to the changed line.
+    /// </summary>
+    /// <param name="now">The result of <paramref name="request"/>.</param>
+    /// <param name="request">The scan of the working tree.</param>
+    /// <param name="cancellationToken">Cancels the additional scan.</param>
+    public async Task<Assessment> CompareAsync(Assessment now, ScanRequest request, CancellationToken cancellationToken)
+    {
+        var compared = Compare(now, request);
+        if (Settings is not null && Settings.Hash != request.Settings.Hash)
+        {
+            compared = await AddEffectsOfSettingsAsync(compared, request, Settings, cancellationToken);
+        }
+
+        if (Commit is null)
+        {
+            return compared;
+        }
+
+        var lines = new ChangedLines(request, Commit);
+        return lines.AddUnreadEdits(lines.MoveFindings(compared));
+    }
+
+    private static IEnumerable<string> DescribeRelaxedGateSettings(SpofSettings before, SpofSettings now)
+    {
+        var (earlierLevel, level) = (before.FailOnSeverity ?? FindingLevel.Error, now.FailOnSeverity ?? FindingLevel.Error);
+        if (earlierLevel != FindingLevel.None && (level == FindingLevel.None || level > earlierLevel))
+        {
+            yield return $"gate.failOn from {earlierLevel.ToString().ToLowerInvariant()} to {level.ToString().ToLowerInvariant()}";
+        }
+
+        if (now.MinimumCoverage < before.MinimumCoverage)
+        {
+            yield return $"gate.coverage from {before.MinimumCoverage:0.#} to {now.MinimumCoverage:0.#}";
+        }
+
+        if (before.IsAvailabilityGateEnabled && !now.IsAvailabilityGateEnabled)
+        {
+            yield return "gate.budget is turned off";
+        }
+    }
+
+    private Assessment Compare(Assessment now, ScanRequest request) =>
+        BaselineComparison.Compare(now, Baseline, added =>
+            SystemAnalyzer.ApplySettings(added, request.Settings, request.Risks, request.Today)
+        );
+
+    /// <summary>Rescans the working tree with the earlier settings, to detect findings that the new settings hide.</summary>
+    private async Task<Assessment> AddEffectsOfSettingsAsync(
+        Assessment compared,
+        ScanRequest request,
+        SpofSettings earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> relaxed = [.. DescribeRelaxedGateSettings(earlier, request.Settings)];
+        try
+        {
+            var control = request with { Settings = earlier };
+            var scanned = await ScanPipeline.RunAsync(control, null, cancellationToken);
+            compared = BaselineComparison.AddFindingsHiddenBySettings(compared, Compare(scanned, control));
+            if (scanned.System.Gaps.Any(gap => gap.IsOverLimit))
+            {
+                relaxed.Add("the scan with the earlier settings exceeds a limit, so its findings may be hidden");
+            }
+        }
+        catch (Exception problem) when (problem is UserError or SettingsException)
+        {
+            relaxed.Add(
+                $"the earlier settings no longer apply, so their findings may be hidden ({problem.Message.TrimEnd('.')})"
+            );
+        }
+
+        return compared with
+        {
+            Changes = compared.Changes! with { RelaxedSettings = [.. relaxed] },
+        };
+    }
+}

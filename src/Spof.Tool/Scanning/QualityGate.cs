@@ -1,0 +1,207 @@
+namespace Spof.Tool.Scanning;
+
+/// <summary>The pass or fail decision for a scan.</summary>
+/// <param name="Code">The exit code.</param>
+/// <param name="Reason">The explanation that is written as the last line on stderr.</param>
+internal sealed record GateResult(ExitCode Code, string Reason);
+
+/// <summary>Determines the exit code of a finished scan.</summary>
+internal static class QualityGate
+{
+    private const string MissedSloRuleId = "SPOF7030";
+
+    /// <summary>Decides whether an assessment passes, fails or is inconclusive.</summary>
+    /// <param name="assessment">The result of the scan.</param>
+    /// <param name="failOn">The lowest severity that fails the gate; <c>None</c> never fails.</param>
+    /// <param name="strict">True to reject inputs that were not fully read and settings that do not apply.</param>
+    /// <param name="enforceSlos">True to fail if an entry point misses its SLO, regardless of the severity of that finding.</param>
+    /// <param name="requestedProject">The solution or project that the user specified; null for a folder.</param>
+    public static GateResult Evaluate(
+        Assessment assessment,
+        FindingLevel failOn,
+        bool strict,
+        bool enforceSlos = false,
+        string? requestedProject = null
+    )
+    {
+        // The input that failed may contain anything, so this check comes before the one for "nothing to analyze".
+        if (
+            failOn != FindingLevel.None
+            && assessment.System.Gaps.FirstOrDefault(g => g is { IsInternalError: true, IsError: true }) is { } fault
+        )
+        {
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"inconclusive: internal error in {SafeText.MakeSafe(fault.At.ToString())}"
+            );
+        }
+
+        if (failOn != FindingLevel.None && assessment.System.Gaps.FirstOrDefault(g => g.IsOverLimit) is { } stopped)
+        {
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"inconclusive: {SafeText.MakeSafe(stopped.At.Path)} exceeds a limit of the scan (--limit-factor)"
+            );
+        }
+
+        var analyzedTargets = assessment.System.AnalyzedTargets.ToArray();
+        if (NothingToAnalyzeException.FindReason(assessment.System, analyzedTargets, requestedProject) is { } reason)
+        {
+            // If all deployment files are in an unsupported format, there is something to analyze but no result is possible.
+            var isUnread =
+                requestedProject is null && assessment.System.Targets.IsEmpty && assessment.Basis == AssessmentBasis.TooLittle;
+            if (!isUnread)
+            {
+                return new GateResult(ExitCode.NothingToAnalyze, reason);
+            }
+
+            return failOn == FindingLevel.None
+                ? new GateResult(ExitCode.Passed, "passed (fail-on none)")
+                : new GateResult(ExitCode.Incomplete, "inconclusive: no deployment file was read");
+        }
+
+        if (failOn == FindingLevel.None)
+        {
+            return new GateResult(ExitCode.Passed, "passed (fail-on none)");
+        }
+
+        var coverage = assessment.System.Coverage;
+        if (strict && coverage.InputsNotRead > 0)
+        {
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"{coverage.InputsNotRead} {(coverage.InputsNotRead == 1 ? "input was" : "inputs were")} not fully read (--strict; use -v d for the list)"
+            );
+        }
+
+        var invalidSettingCount = assessment.System.Remarks.Count(r => r.IsError);
+        if (strict && invalidSettingCount > 0)
+        {
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"{(invalidSettingCount == 1 ? "1 setting does" : $"{invalidSettingCount} settings do")} not apply (--strict)"
+            );
+        }
+
+        Finding[] open = [.. assessment.UnacceptedFindings.Where(f => !f.IsInBaseline)];
+        var isCompared = assessment.Changes is not null;
+        string[] reasons = [.. DescribeFailures(open, failOn, enforceSlos, isCompared)];
+        var codeOnlySuffix = assessment.Basis == AssessmentBasis.CodeAlone ? ", code only: no deployment files were found" : "";
+        var failure = new GateResult(ExitCode.GateFailed, string.Join("; ", reasons) + codeOnlySuffix);
+
+        // These findings are certain, so they fail the gate even if the scan is otherwise inconclusive.
+        if (Array.Exists(open, f => f.RuleId is ChangeRuleIds.Outage or ChangeRuleIds.LostRedundancy && f.Level >= failOn))
+        {
+            return failure;
+        }
+
+        if (FindReasonToDistrustFindings(assessment, enforceSlos) is { } missing)
+        {
+            return new GateResult(ExitCode.Incomplete, missing);
+        }
+
+        if (reasons.Length > 0)
+        {
+            return failure;
+        }
+
+        if (FindInconclusiveReason(assessment, open) is { } doubt)
+        {
+            return new GateResult(ExitCode.Incomplete, $"inconclusive: {doubt}");
+        }
+
+        var baseline = isCompared ? " compared with the baseline" : "";
+        return new GateResult(ExitCode.Passed, $"passed (fail-on {FormatSeverity(failOn)}){baseline}{codeOnlySuffix}");
+    }
+
+    private static string FormatSeverity(FindingLevel level) => level.ToString().ToLowerInvariant();
+
+    private static IEnumerable<string> DescribeFailures(Finding[] open, FindingLevel failOn, bool enforceSlos, bool isCompared)
+    {
+        var prefix = isCompared ? "new " : "";
+        string[] counts =
+        [
+            .. open.Where(f => f.Level >= failOn && f.RuleId != ChangeRuleIds.NewUnknown)
+                .GroupBy(f => f.Level)
+                .OrderByDescending(same => same.Key)
+                .Select(same =>
+                    Phrases.FormatCount(same.Count(), prefix + FormatSeverity(same.Key), $"{prefix}{FormatSeverity(same.Key)}s")
+                ),
+        ];
+        if (counts.Length > 0)
+        {
+            yield return $"{string.Join(" and ", counts)} (fail-on {FormatSeverity(failOn)})";
+        }
+
+        if (enforceSlos && open.Count(f => f.RuleId == MissedSloRuleId) is > 0 and var missed)
+        {
+            yield return $"{Phrases.FormatCount(missed, "entry point misses its SLO", "entry points miss their SLOs")} (gate.budget)";
+        }
+    }
+
+    /// <summary>Returns why the findings cannot be trusted; null if they can.</summary>
+    private static string? FindReasonToDistrustFindings(Assessment assessment, bool enforceSlos)
+    {
+        if (assessment.System.AnalyzedTargets.FirstOrDefault(t => t.StandsInFor is not null) is { } local)
+        {
+            var form = local.Kind == TargetKind.Aspire ? "AppHost" : "Compose files";
+            return $"inconclusive: {local.StandsInFor} was not read (use --target to treat the {form} as production)";
+        }
+
+        if (assessment.System.FindDependencyOnUnreadRepository() is { } need)
+        {
+            return $"inconclusive: a repository that was not read may provide '{SafeText.MakeSafe(need)}'";
+        }
+
+        if (assessment.Basis == AssessmentBasis.TooLittle)
+        {
+            var percent = Math.Floor((assessment.System.Coverage.Share ?? 0) * 100);
+            return $"inconclusive: coverage {percent:0}% is below {assessment.LeastCoverage:0.#}% (gate.coverage)";
+        }
+
+        if (assessment.Changes?.Broken is [var broken, ..])
+        {
+            return $"inconclusive: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read";
+        }
+
+        return enforceSlos && FindEntryPointWithoutEstimate(assessment) is { } unknown
+            ? $"the availability of '{unknown.Name}' could not be estimated (gate.budget)"
+            : null;
+    }
+
+    /// <summary>Returns why a scan without failing findings is still inconclusive; null if it passes.</summary>
+    private static string? FindInconclusiveReason(Assessment assessment, Finding[] open)
+    {
+        string[] names =
+        [
+            .. open.Where(f => f is { RuleId: ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning })
+                .Select(f => $"'{f.NodeName}'")
+                .Distinct(),
+        ];
+        if (names.Length > 0)
+        {
+            return $"the change makes facts about {SafeText.MakeSafe(Phrases.FormatList(names, maxShown: 2))} unknown ({ChangeRuleIds.NewUnknown})";
+        }
+
+        var failed = assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Rendering });
+        return failed is not null && assessment.LeastCoverage > 0 ? $"some {failed.Deploys} files could not be rendered" : null;
+    }
+
+    /// <summary>Returns an entry point that has an SLO but no availability estimate, or null if there is none.</summary>
+    private static EntryPoint? FindEntryPointWithoutEstimate(Assessment assessment)
+    {
+        var estimated = assessment
+            .Targets.SelectMany(t => t.Availability?.EntryPoints ?? [], (t, e) => (t.TargetId, e.EntryPointId, e.Mode, e.Percent))
+            .Where(e => e.Percent is not null)
+            .Select(e => (e.TargetId, e.EntryPointId, e.Mode))
+            .ToHashSet();
+        return assessment
+            .System.AnalyzedTargets.SelectMany(t => t.EntryPoints, (t, e) => (t.Id, EntryPoint: e))
+            .FirstOrDefault(e =>
+                new[] { OperationMode.Read, OperationMode.Write }.Any(m =>
+                    e.EntryPoint.GetSlo(m) is not null && !estimated.Contains((e.Id, e.EntryPoint.Id, m))
+                )
+            )
+            .EntryPoint;
+    }
+}

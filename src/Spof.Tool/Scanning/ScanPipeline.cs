@@ -1,0 +1,200 @@
+using Spof.Analysis;
+using Spof.Code;
+using Spof.Files;
+using Spof.Linking;
+using Spof.Manifests;
+using Spof.Tool.Settings;
+
+namespace Spof.Tool.Scanning;
+
+/// <summary>
+/// Runs a scan: reads code and manifests in parallel, links them, analyzes the system and applies the settings.
+/// </summary>
+internal static class ScanPipeline
+{
+    /// <summary>Runs a scan with a budget of its own.</summary>
+    public static Task<Assessment> RunAsync(
+        ScanRequest request,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    ) => RunAsync(request, request.CreateBudget(), progress, cancellationToken);
+
+    /// <summary>Runs a scan with a new budget that the caller continues to use, for example for the reports.</summary>
+    public static async Task<Assessment> RunAsync(
+        ScanRequest request,
+        ScanBudget budget,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
+    {
+        var system = await ReadAndLinkAsync(request, budget, progress, Linker.Link, linked => linked, cancellationToken);
+        return budget.Run("analyzing the system", () =>
+        {
+            var assessment = SystemAnalyzer.Analyze(
+                system,
+                new AnalysisOptions { MaxOrder = request.MaxCutSetOrder, LoadFactor = request.LoadFactor },
+                cancellationToken
+            );
+            return SystemAnalyzer.ApplySettings(assessment, request.Settings, request.Risks, request.Today);
+        });
+    }
+
+    /// <summary>Reads a repository and links it as one part of a larger system, leaving external references unresolved.</summary>
+    public static Task<PartialSystem> ReadPartialSystemAsync(
+        ScanRequest request,
+        ScanBudget budget,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    ) => ReadAndLinkAsync(request, budget, progress, Linker.LinkAsFragment, linked => linked.System, cancellationToken);
+
+    /// <summary>
+    /// Reads and links the inputs. The input models are not returned, so their memory is freed before the analysis.
+    /// </summary>
+    private static async Task<T> ReadAndLinkAsync<T>(
+        ScanRequest request,
+        ScanBudget budget,
+        IProgress<CodeProgress>? progress,
+        Func<CodeModel, ManifestModel, LinkOptions, T> link,
+        Func<T, SystemModel> getSystem,
+        CancellationToken cancellationToken
+    )
+    {
+        using var monitored = budget.StartMonitoring("reading the files");
+        var manifestOptions = CreateManifestReaderOptions(request, budget);
+        var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);
+        var code = await ReadCodeAsync(request, budget, progress, cancellationToken);
+        var manifestModel = await manifests;
+        if (!code.PackageCatalogues.IsEmpty)
+        {
+            // Catalogs from packages are known only after the code is read. They are rare, so the first read does not wait
+            // for them.
+            var catalogues = manifestOptions.Catalogs.AddRange(code.PackageCatalogues);
+            manifestModel = ManifestReader.Read(manifestOptions with { Catalogs = catalogues }, cancellationToken);
+        }
+
+        if (manifestModel.UnusedArguments is [var unused, ..])
+        {
+            throw new UserError($"No template or AppHost in the scanned files uses '{unused}'.");
+        }
+
+        ThrowIfEnvironmentIsUnknown(request, code, manifestModel);
+        var options = new LinkOptions
+        {
+            SystemName = GetSystemName(request, code),
+            Settings = request.Settings,
+            Environment = request.Environment,
+            AnalyzedTarget = request.Target,
+        };
+        const string Linking = "linking code and manifests";
+        var linked = budget.Run(Linking, () => InternalErrors.RunPhase(Linking, () => link(code, manifestModel, options)));
+        var system = getSystem(linked);
+        return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
+            ? throw new UserError(
+                $"The target '{target}' does not exist. Found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}"
+            )
+            : linked;
+    }
+
+    /// <summary>Throws if the requested environment is unknown. Otherwise a typo would silently select the default one.</summary>
+    private static void ThrowIfEnvironmentIsUnknown(ScanRequest request, CodeModel code, ManifestModel manifests)
+    {
+        string[] found =
+        [
+            .. manifests
+                .Targets.Select(t => t.Variant ?? t.OtherEnvironment)
+                .OfType<string>()
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
+        var names = manifests
+            .Inputs.Select(input => input.Path)
+            .Concat(found)
+            .Concat(code.Projects.SelectMany(p => p.Configuration).Select(file => file.Environment ?? ""));
+        if (
+            (request.Environment ?? request.Settings.Environment) is { } requested
+            && EnvironmentNames.GetRank(requested) < 0
+            && found.Length > 0
+            && request.Settings.Deployments is { Releases: [], Overlays: [], ValuesFiles: [], Modules: [], VariableFiles: [] }
+            && !names.Any(name => EnvironmentNames.ContainsWholeWords(name, requested))
+        )
+        {
+            throw new UserError(
+                $"The environment '{requested}' does not appear in the scanned files. Found: {string.Join(", ", found)}"
+            );
+        }
+    }
+
+    private static async Task<CodeModel> ReadCodeAsync(
+        ScanRequest request,
+        ScanBudget budget,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await new CodeReader().ReadAsync(CreateCodeReaderOptions(request, budget), progress, cancellationToken);
+        }
+        catch (InvalidDataException e) when (request.BinaryLog is not null)
+        {
+            throw new UserError($"--binlog: {e.Message}");
+        }
+    }
+
+    private static ManifestReaderOptions CreateManifestReaderOptions(ScanRequest request, ScanBudget budget) =>
+        new()
+        {
+            Root = request.Folder,
+            Budget = budget,
+            Environment = request.Environment ?? request.Settings.Environment ?? "Production",
+            AreWorkloadChecksEnabled = request.Settings.Rules.Any(rule =>
+                rule.Level > FindingLevel.None
+                && rule.Pattern.Equals(ConceptCheck.WorkloadRuleId, StringComparison.OrdinalIgnoreCase)
+            ),
+            ConfiguredDeployments = request.Settings.Deployments,
+            Include = request.Settings.IncludePatterns,
+            Exclude = request.Settings.ExcludePatterns,
+            Catalogs = [.. ReadParentCatalogs(request)],
+        };
+
+    /// <summary>Reads the catalogs in the parent folders of the scanned folder up to the root, nearest first.</summary>
+    private static IEnumerable<ExternalCatalogFile> ReadParentCatalogs(ScanRequest request)
+    {
+        var folder = request.Folder;
+        while (folder != request.Root && Path.GetDirectoryName(folder) is { } parent)
+        {
+            folder = parent;
+            var file = Path.Combine(folder, ExternalCatalogFile.FileName);
+            if (File.Exists(file))
+            {
+                yield return new(SettingsFile.GetDisplayPath(file, request.Folder), SettingsFile.Read(file, request.Root));
+            }
+        }
+    }
+
+    private static CodeReaderOptions CreateCodeReaderOptions(ScanRequest request, ScanBudget budget) =>
+        new()
+        {
+            RootPath = request.Root,
+            Budget = budget,
+            FolderPath = request.Folder,
+            TargetPath = request.ProjectFile,
+            UseDesignTimeBuild = request.ShouldEvaluateWithSdk,
+            ShouldRestorePackages = request.ShouldRestorePackages,
+            ShouldSkipEntryPoints = request.ShouldSkipRouteAnalysis,
+            BinaryLogPath = request.BinaryLog,
+            CacheFolder = request.CacheFolder,
+            Environment = request.Environment ?? request.Settings.Environment,
+            Exclude = request.Settings.ExcludePatterns,
+        };
+
+    /// <summary>
+    /// Returns the name of the requested solution or project, else of the only top-level solution, else of the folder.
+    /// </summary>
+    private static string GetSystemName(ScanRequest request, CodeModel code)
+    {
+        var atTop = code.Solutions.Where(s => !s.Contains('/')).ToArray();
+        return Path.GetFileNameWithoutExtension(request.ProjectFile ?? (atTop.Length == 1 ? atTop[0] : null))
+            ?? Path.GetFileName(request.Folder);
+    }
+}

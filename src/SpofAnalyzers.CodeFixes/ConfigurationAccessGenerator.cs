@@ -1,0 +1,223 @@
+using Spof.Text;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Finds an <c>IConfiguration</c> that is in scope, and generates expressions that read from it.</summary>
+internal static class ConfigurationAccessGenerator
+{
+    /// <summary>
+    /// Returns an <c>IConfiguration</c> expression, such as <c>configuration</c> or <c>builder.Configuration</c>. Returns null if
+    /// none is in scope or the context requires a constant.
+    /// </summary>
+    public static string? FindConfigurationExpression(SyntaxNode node, SemanticModel model)
+    {
+        if (!CanReadVariables(node))
+        {
+            return null;
+        }
+
+        string? builderConfiguration = null;
+        var member = GetEnclosingMember(model.GetEnclosingSymbol(node.SpanStart));
+        foreach (
+            var symbol in model
+                .LookupSymbols(node.SpanStart)
+                .Where(s => IsReadableAt(s, node) && IsUsableFromMember(s, member))
+                .OrderBy(GetScopeDistance)
+                .ThenBy(s => s.Name, StringComparer.Ordinal)
+        )
+        {
+            var type = GetVariableType(symbol);
+            if (
+                IsConfiguration(type)
+                && HasStringIndexer(symbol.Name, node, model)
+                && RootConfigurationDetector.CanHoldRootConfiguration(symbol, model.Compilation)
+            )
+            {
+                return symbol.Name;
+            }
+
+            if (
+                builderConfiguration is null
+                && type
+                    is {
+                        Name: "WebApplicationBuilder"
+                            or "HostApplicationBuilder"
+                            or "IHostApplicationBuilder"
+                            or "WebApplication"
+                            or "HostBuilderContext"
+                            or "WebHostBuilderContext"
+                    }
+                && HasStringIndexer(symbol.Name + ".Configuration", node, model)
+            )
+            {
+                builderConfiguration = symbol.Name + ".Configuration";
+            }
+        }
+
+        return builderConfiguration;
+    }
+
+    /// <summary>Returns code that reads a connection string, or null if no configuration is in scope at the node.</summary>
+    public static string? FormatConnectionStringRead(string name, SyntaxNode node, SemanticModel model)
+    {
+        if (FindConfigurationExpression(node, model) is not { } configuration)
+        {
+            return null;
+        }
+
+        var read = configuration + ".GetConnectionString(" + SymbolDisplay.FormatLiteral(name, quote: true) + ")";
+        var binding = model.GetSpeculativeSymbolInfo(
+            node.SpanStart,
+            SyntaxFactory.ParseExpression(read),
+            SpeculativeBindingOption.BindAsExpression
+        );
+        return binding.Symbol is null ? FormatIndexerAccess(configuration, "ConnectionStrings:" + name) : read;
+    }
+
+    /// <summary>
+    /// Creates an expression that reads a key, with <c>!</c> appended if nullable warnings are enabled. A configuration must be
+    /// in scope at the node.
+    /// </summary>
+    public static ExpressionSyntax CreateReadExpression(string key, SyntaxNode node, SemanticModel model)
+    {
+        var read = FormatKeyRead(key, node, model);
+        return CodeSnippets.ParseExpression(model.GetNullableContext(node.SpanStart).WarningsEnabled() ? read + "!" : read);
+    }
+
+    /// <summary>
+    /// Creates an expression that reads a key and falls back to the given expression. A configuration must be in scope.
+    /// </summary>
+    public static ExpressionSyntax CreateReadWithDefault(string key, ExpressionSyntax defaultValue, SemanticModel model)
+    {
+        var read = CodeSnippets.ParseExpression($"{FormatKeyRead(key, defaultValue, model)} ?? {defaultValue}");
+        return
+            defaultValue.Parent
+                is ArgumentSyntax
+                    or EqualsValueClauseSyntax
+                    or ArrowExpressionClauseSyntax
+                    or AssignmentExpressionSyntax
+                    or ReturnStatementSyntax
+            ? read
+            : SyntaxFactory.ParenthesizedExpression(read);
+    }
+
+    public static string FormatReadWithDefault(string configuration, string key, string fallback) =>
+        FormatIndexerAccess(configuration, key) + " ?? " + fallback;
+
+    private static string FormatKeyRead(string key, SyntaxNode node, SemanticModel model) =>
+        key.StartsWith(ConfigurationKey.ConnectionStringsPrefix, StringComparison.Ordinal)
+            ? FormatConnectionStringRead(key.Substring(ConfigurationKey.ConnectionStringsPrefix.Length), node, model)!
+            : FormatIndexerAccess(FindConfigurationExpression(node, model)!, key);
+
+    private static string FormatIndexerAccess(string configuration, string key) =>
+        configuration + "[" + SymbolDisplay.FormatLiteral(key, quote: true) + "]";
+
+    /// <summary>
+    /// Returns false if C# requires a constant at the node, or instance members and captures are unavailable there.
+    /// </summary>
+    private static bool CanReadVariables(SyntaxNode node)
+    {
+        foreach (var at in node.AncestorsAndSelf())
+        {
+            switch (at)
+            {
+                case AttributeSyntax
+                or ParameterSyntax
+                or FieldDeclarationSyntax
+                or ConstructorInitializerSyntax
+                or PrimaryConstructorBaseTypeSyntax
+                or CaseSwitchLabelSyntax
+                or PatternSyntax:
+                case EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax }:
+                case LocalDeclarationStatementSyntax { IsConst: true }:
+                case AnonymousFunctionExpressionSyntax function when function.Modifiers.Any(SyntaxKind.StaticKeyword):
+                case LocalFunctionStatementSyntax local when local.Modifiers.Any(SyntaxKind.StaticKeyword):
+                    return false;
+                case MemberDeclarationSyntax:
+                    return true;
+            }
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Returns true if the symbol is a variable that can be read at the node. A local must be declared before it.
+    /// </summary>
+    private static bool IsReadableAt(ISymbol symbol, SyntaxNode node) =>
+        symbol switch
+        {
+            ILocalSymbol local => local.DeclaringSyntaxReferences.All(r => r.Span.End <= node.SpanStart),
+            IParameterSymbol or IFieldSymbol or IPropertySymbol { IsIndexer: false } => !symbol.IsImplicitlyDeclared
+                && symbol.CanBeReferencedByName,
+            _ => false,
+        };
+
+    /// <summary>Returns false for an instance member that is used from a static member or from a nested type.</summary>
+    private static bool IsUsableFromMember(ISymbol symbol, ISymbol? member)
+    {
+        if (symbol.IsStatic || symbol is ILocalSymbol or IParameterSymbol)
+        {
+            return true;
+        }
+
+        for (var type = member is { IsStatic: false } ? member.ContainingType : null; type is not null; type = type.BaseType)
+        {
+            if (SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, symbol.ContainingType.OriginalDefinition))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>
+    /// Returns the type member that contains the symbol. For a lambda or local function, that is the enclosing member.
+    /// </summary>
+    private static ISymbol? GetEnclosingMember(ISymbol? symbol)
+    {
+        while (symbol is { ContainingSymbol: not INamedTypeSymbol })
+        {
+            symbol = symbol.ContainingSymbol;
+        }
+
+        return symbol;
+    }
+
+    private static int GetScopeDistance(ISymbol symbol) =>
+        symbol switch
+        {
+            ILocalSymbol => 0,
+            IParameterSymbol => 1,
+            _ => 2,
+        };
+
+    private static bool HasStringIndexer(string expression, SyntaxNode node, SemanticModel model) =>
+        model
+            .GetSpeculativeSymbolInfo(
+                node.SpanStart,
+                SyntaxFactory.ParseExpression(expression + "[\"\"]"),
+                SpeculativeBindingOption.BindAsExpression
+            )
+            .Symbol
+            is IPropertySymbol { IsIndexer: true, Type.SpecialType: SpecialType.System_String };
+
+    private static ITypeSymbol? GetVariableType(ISymbol symbol) =>
+        symbol switch
+        {
+            ILocalSymbol local => local.Type,
+            IParameterSymbol parameter => parameter.Type,
+            IFieldSymbol field => field.Type,
+            IPropertySymbol property => property.Type,
+            _ => null,
+        };
+
+    private static bool IsConfiguration(ITypeSymbol? type) =>
+        type
+            is {
+                Name: "IConfiguration" or "IConfigurationRoot" or "IConfigurationManager" or "ConfigurationManager",
+                ContainingNamespace.Name: "Configuration"
+            }
+        && type.ContainingNamespace.ContainingNamespace?.Name == "Extensions";
+}

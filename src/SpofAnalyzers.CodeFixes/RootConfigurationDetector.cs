@@ -1,0 +1,71 @@
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>
+/// Detects an <c>IConfiguration</c> in which a full key would not be found, because it is a section or is not set.
+/// </summary>
+internal static class RootConfigurationDetector
+{
+    /// <summary>Returns false if the source shows that the variable may hold a section or null.</summary>
+    public static bool CanHoldRootConfiguration(ISymbol variable, Compilation compilation)
+    {
+        if (variable is IParameterSymbol parameter)
+        {
+            return parameter.NullableAnnotation != NullableAnnotation.Annotated
+                && !IsPassedSectionByAnyCaller(parameter, compilation);
+        }
+
+        var declaration = variable.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
+        if (declaration is null)
+        {
+            return true;
+        }
+
+        if (variable is ILocalSymbol || declaration.FirstAncestorOrSelf<TypeDeclarationSyntax>() is not { } owner)
+        {
+            return !ContainsGetSectionCall(declaration);
+        }
+
+        var assignments = owner
+            .DescendantNodes()
+            .OfType<AssignmentExpressionSyntax>()
+            .Where(a => IsAssignmentTo(a, variable))
+            .ToList();
+        return variable
+                is not (
+                    IFieldSymbol { NullableAnnotation: NullableAnnotation.Annotated }
+                    or IPropertySymbol { NullableAnnotation: NullableAnnotation.Annotated }
+                )
+            && !ContainsGetSectionCall(declaration)
+            && !assignments.Exists(assignment => ContainsGetSectionCall(assignment) || IsAssignedAfterMethodCall(assignment));
+    }
+
+    private static bool IsPassedSectionByAnyCaller(IParameterSymbol parameter, Compilation compilation) =>
+        compilation
+            .SyntaxTrees.SelectMany(tree => tree.GetRoot().DescendantNodes())
+            .OfType<InvocationExpressionSyntax>()
+            .Where(call => GetName(call.Expression) == parameter.ContainingSymbol.Name)
+            .Any(call => ContainsGetSectionCall(call.ArgumentList));
+
+    private static bool IsAssignmentTo(AssignmentExpressionSyntax assignment, ISymbol variable) =>
+        GetName(assignment.Left) == variable.Name;
+
+    private static bool ContainsGetSectionCall(SyntaxNode code) =>
+        code.DescendantNodes()
+            .OfType<InvocationExpressionSyntax>()
+            .Any(call => GetName(call.Expression) is "GetSection" or "GetRequiredSection");
+
+    /// <summary>
+    /// Returns true if a constructor calls a method of its class before the assignment. That method would read null.
+    /// </summary>
+    private static bool IsAssignedAfterMethodCall(AssignmentExpressionSyntax assignment) =>
+        assignment.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is { } constructor
+        && constructor
+            .DescendantNodes()
+            .OfType<InvocationExpressionSyntax>()
+            .Any(call =>
+                call.Span.End < assignment.SpanStart && call.Expression is IdentifierNameSyntax { Identifier.Text: not "nameof" }
+            );
+
+    private static string? GetName(ExpressionSyntax expression) =>
+        ((expression as MemberAccessExpressionSyntax)?.Name ?? expression as SimpleNameSyntax)?.Identifier.ValueText;
+}

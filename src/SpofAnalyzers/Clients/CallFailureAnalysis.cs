@@ -1,0 +1,133 @@
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Clients;
+
+/// <summary>Determines how callers handle the failure of each call, and which calls are fallbacks for other calls.</summary>
+/// <remarks>Add all calls before querying any of them, because each call may be the fallback for any other.</remarks>
+internal sealed class CallFailureAnalysis(FactContext context, CancellationToken cancellationToken)
+{
+    private readonly Dictionary<IOperation, IReadOnlyList<CallFailureContext>> _contextsByCall = [];
+    private readonly Dictionary<(IOperation Call, CallFailureMode Failure), CallFailureContext> _localContexts = [];
+    private readonly Dictionary<(SyntaxTree Tree, int Start), List<(Location Call, ISymbol? Receiver)>> _callsByTryStatement = [];
+
+    public void AddCall(IOperation call, ClientCallSite site)
+    {
+        if (_contextsByCall.ContainsKey(call))
+        {
+            return;
+        }
+
+        var contexts = GetCallerPathContexts(call, site.Failure);
+        _contextsByCall.Add(call, contexts);
+        foreach (var use in contexts.SelectMany(c => c.EnclosingTryBlocks).Distinct())
+        {
+            _callsByTryStatement.GetOrAddNew((use.Tree, use.Start)).Add((site.Location, use.Receiver));
+        }
+    }
+
+    /// <summary>
+    /// Returns the call site with its failure handling filled in. A path without a fallback determines the result.
+    /// </summary>
+    public ClientCallSite AnalyzeCallSite(ClientCallSite site, IOperation call)
+    {
+        var contexts = _contextsByCall[call];
+        var failing = contexts.Where(c => c.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows).ToList();
+        failing = failing.Count > 0 ? failing : [.. contexts.Where(c => c.Outcome == CallOutcome.Unknown)];
+        var decisivePaths = failing.Count > 0 ? failing : contexts;
+        var primaryCalls = decisivePaths.Select(c => FindPrimaryCalls(c, site.Location)).ToList();
+        var primaryPaths = decisivePaths.Where((_, i) => primaryCalls[i] is null).ToList();
+        var outcomePath = primaryPaths.Count > 0 ? primaryPaths[0] : decisivePaths.FirstOrDefault();
+        var outcome = site.Outcome == CallOutcome.Unknown ? site.Outcome : outcomePath!.Outcome;
+        IReadOnlyList<EnclosingTryStatement> bypassed =
+            site.Failure == CallFailureMode.HttpClientErrors ? [] : [.. FindBypassedTryStatements(call, site.Failure)];
+        var resilience = decisivePaths.All(c => c.OuterResilience is null)
+            ? null
+            : decisivePaths.Select(c => c.OuterResilience ?? ResilienceFact.None).Aggregate((a, b) => a.CombineAlternative(b));
+        return site with
+        {
+            Outcome = outcome,
+            BypassedTryStatements = bypassed,
+            IsInResiliencePipeline = decisivePaths.All(c => c.IsInResiliencePipeline),
+            OuterResilience = resilience,
+            HasTimeout = site.HasTimeout || contexts.All(c => c.HasTimeout),
+            IsFallback = primaryPaths.Count == 0,
+            PrimaryCallLocations = primaryPaths.Count == 0 ? [.. primaryCalls.SelectMany(f => f!).Distinct()] : [],
+            Phase = CodePhase.GetPhaseInHostedService(call, context, cancellationToken) ?? UsePhase.Request,
+        };
+    }
+
+    /// <summary>Returns true unless the failure of a call certainly escapes on some path of callers.</summary>
+    public bool MayAlwaysBeHandled(IOperation call, CallFailureMode failure) =>
+        GetCallerPathContexts(call, failure).All(path => path.Outcome is CallOutcome.Substitutes or CallOutcome.Unknown);
+
+    /// <summary>Returns true if no path of callers catches or retries the failure of a call.</summary>
+    public bool IsNeverHandled(IOperation call) =>
+        GetCallerPathContexts(call, CallFailureMode.HttpClientErrors)
+            .All(path =>
+                path
+                    is {
+                        Outcome: CallOutcome.Propagates or CallOutcome.Rethrows,
+                        IsInResiliencePipeline: false,
+                        EnclosingCatchBlocks: []
+                    }
+            );
+
+    /// <summary>
+    /// Returns the calls that must fail before this one is made: empty if they are unknown, null if there are none.
+    /// </summary>
+    private IReadOnlyList<Location>? FindPrimaryCalls(CallFailureContext callContext, Location callLocation)
+    {
+        foreach (var use in callContext.EnclosingCatchBlocks)
+        {
+            if (_callsByTryStatement.TryGetValue((use.Tree, use.Start), out var tried))
+            {
+                // An interface call reaches all implementations, but two fields of that interface are different instances.
+                return
+                [
+                    .. tried
+                        .Where(t =>
+                            t.Call != callLocation
+                            || t.Receiver is null
+                            || CrossCompilationSymbolComparer.Instance.Equals(t.Receiver, use.Receiver)
+                        )
+                        .Select(t => t.Call),
+                ];
+            }
+        }
+
+        return callContext.EnclosingCatchBlocks.Any(f => f.HasAwait) ? [] : null;
+    }
+
+    private IReadOnlyList<CallFailureContext> GetCallerPathContexts(IOperation call, CallFailureMode failure) =>
+        [.. CallerChain.FindAll(call, context, cancellationToken).Select(path => GetContext(path, failure))];
+
+    /// <summary>Combines the contexts along a path, from the outermost call inward.</summary>
+    /// <remarks>If the path is truncated, the outcome is unknown, because a caller that was not analyzed may handle it.</remarks>
+    private CallFailureContext GetContext(CallerChain path, CallFailureMode failure)
+    {
+        var outer = path.IsCutShort ? new CallFailureContext(CallOutcome.Unknown, IsInResiliencePipeline: false, [], []) : null;
+        IOperation? caller = null;
+        foreach (var call in path.Calls.Reverse())
+        {
+            var own = _localContexts.GetOrAdd((call, failure), _ =>
+                CallFailureContext.Create(call, failure, context, cancellationToken)
+            );
+            own = caller is null ? own : own.ApplyReturnToCaller(caller, context, cancellationToken);
+            outer = outer is null ? own : own.CombineWithCaller(outer);
+            caller = call;
+        }
+
+        return outer!;
+    }
+
+    /// <summary>Returns the try statements that have a fallback for the call's usual failure but do not catch this one.</summary>
+    public IEnumerable<EnclosingTryStatement> FindBypassedTryStatements(IOperation call, CallFailureMode failure) =>
+        GetCallerPathContexts(call, CallFailureMode.HttpClientErrors)
+            .Zip(GetCallerPathContexts(call, failure), (usual, other) =>
+                usual is { Outcome: CallOutcome.Substitutes, EnclosingTryBlocks: [.., var attempt] }
+                && other.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows
+                    ? attempt
+                    : null
+            )
+            .OfType<EnclosingTryStatement>();
+}

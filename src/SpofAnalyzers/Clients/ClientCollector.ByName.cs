@@ -1,0 +1,339 @@
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Clients;
+
+/// <content>
+/// Recognizes clients by name in calls that do not bind. Their resilience is unknown unless one statement has the whole setup.
+/// </content>
+internal sealed partial class ClientCollector
+{
+    private const string DependencyInjectionNamespace = "Microsoft.Extensions.DependencyInjection";
+
+    private readonly UnboundNameMatcher? _nameMatcher;
+    private int _matchedByNameCount;
+
+    private bool TryAddUnboundRegistration(ExpressionSyntax expression, UnboundNameMatcher match)
+    {
+        if (
+            expression is not InvocationExpressionSyntax call
+            || SyntaxNameIndex.GetSimpleName(call) is not { } method
+            || !IsRegistration(call, method, match)
+            || match.GetOperation(call) is not { } operation
+        )
+        {
+            return false;
+        }
+
+        var types = GetTypeArguments(call);
+        var nameArgument =
+            method == "AddHttpClient"
+            && UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "name") is { } argument
+            && match.MayBeStringOrUri(argument)
+                ? match.GetOperation(argument)
+                : null;
+        if (nameArgument is null && types is [])
+        {
+            return method == "AddHttpClient"; // This overload registers only the factory, not a client.
+        }
+
+        var name = nameArgument is null
+            ? SyntaxNameIndex.GetSimpleName(types[0]) ?? types[0].ToString()
+            : ClientNames.GetNameOrSourceText(nameArgument, _context, _cancellationToken);
+        var kindByTypes = types is [] ? ClientKind.Named : ClientKind.Typed;
+        var kind = method.StartsWith("AddRefit", StringComparison.Ordinal) ? ClientKind.Refit : kindByTypes;
+        var builder = GetOrAddRegisteredClient(name, kind, new ClientRegistration(operation, _context, null));
+        builder.IsMatchedByName = true;
+        builder.IsOwnedByCallingProject = false; // Calling projects report only registrations that bind.
+        builder.CanTrackUsage = false;
+        builder.IsGrpc |= method == "AddGrpcClient";
+        if (!IsKnownToLackResilience(call))
+        {
+            builder.Resilience = builder.Resilience.CombineNested(
+                ResilienceCombination.CreateUnknown(operation.GetNameLocation())
+            );
+        }
+
+        if (method == "AddGrpcClient")
+        {
+            builder.GeneratedClients.Add(name);
+        }
+
+        builder.Types.AddRange(
+            types
+                .Select(match.GetExpressionType)
+                .OfType<INamedTypeSymbol>()
+                .Where(t => t.TypeKind != TypeKind.Error)
+                .Select(t => t.OriginalDefinition)
+        );
+        foreach (var link in GetBuilderChain(call))
+        {
+            AddAddress(
+                builder,
+                SyntacticAssignments.FindAssignedValue(link.ArgumentList, builder.IsGrpc ? "Address" : "BaseAddress"),
+                match
+            );
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Returns true if one statement has the whole builder chain, and nothing in it can add a retry or a timeout.
+    /// </summary>
+    private static bool IsKnownToLackResilience(InvocationExpressionSyntax registration)
+    {
+        var chainedCalls = GetBuilderChain(registration).ToList();
+        var names = chainedCalls.SelectMany(link => link.ArgumentList.DescendantNodes()).OfType<SimpleNameSyntax>();
+        return chainedCalls[chainedCalls.Count - 1].Parent is ExpressionStatementSyntax
+            && chainedCalls
+                .Skip(1)
+                .Select(SyntaxNameIndex.GetSimpleName)
+                .All(name => ResilienceNames.IsNeutralSetup(name) || name == "ConfigurePrimaryHttpMessageHandler")
+            && !names.Any(name => MayAddResilience(name.Identifier.ValueText));
+
+        static bool MayAddResilience(string name) =>
+            name is "Timeout" or "ServiceConfig"
+            || ResilienceNames.SuggestsResilience(name)
+            || (
+                char.IsUpper(name.FirstOrDefault())
+                && name.EndsWith("Handler", StringComparison.Ordinal)
+                && name is not ("HttpClientHandler" or "SocketsHttpHandler")
+            );
+    }
+
+    private bool IsRegistration(InvocationExpressionSyntax call, string method, UnboundNameMatcher match) =>
+        method switch
+        {
+            "AddHttpClient" => match.MayCallMethod(call, ["IServiceCollection"], m =>
+                m.ContainingType.Name == "HttpClientFactoryServiceCollectionExtensions"
+            )
+                && (
+                    match.IsLibraryReferenced(["Microsoft.Extensions.Http"], [], call)
+                    || (
+                        _context.GetTypeByMetadataName(FactoryExtensionsTypeName) is not null
+                        && match.IsAnyImported([DependencyInjectionNamespace], call)
+                    )
+                ),
+            "AddGrpcClient" => GetTypeArguments(call) is not []
+                && match.MayCallMethod(call, ["IServiceCollection"], m => m.ContainingType.Name == "GrpcClientServiceExtensions")
+                && match.IsLibraryReferenced(["Grpc"], ["Grpc.Net"], call),
+            _ => GetTypeArguments(call) is not []
+                && match.MayCallMethod(call, ["IServiceCollection"], m => m.ContainingType.Name == "HttpClientFactoryExtensions")
+                && match.IsLibraryReferenced(["Refit"], ["Refit"], call),
+        };
+
+    private bool TryAddUnboundConstruction(ExpressionSyntax expression, UnboundNameMatcher match)
+    {
+        if (expression is BaseObjectCreationExpressionSyntax creation)
+        {
+            return SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
+                && SyntaxNameIndex.GetSimpleName(createdType) == "HttpClient"
+                && match.IsTypeInNamespaces(createdType, ["System.Net.Http"])
+                && match.GetOperation(creation) is { } creationOperation
+                && AddUnboundHttpClientCreation(creation, creationOperation, match);
+        }
+
+        if (
+            expression is not InvocationExpressionSyntax call
+            || UnboundNameMatcher.GetReceiverExpression(call) is not { } type
+            || match.GetOperation(call) is not { } operation
+        )
+        {
+            return false;
+        }
+
+        ClientFactBuilder? builder = SyntaxNameIndex.GetSimpleName(call) switch
+        {
+            "ForAddress" when HasSimpleName(type, "GrpcChannel") && match.IsTypeInNamespaces(type, ["Grpc.Net.Client"]) => new(
+                operation.GetContainingTypeName(),
+                ClientKind.AdHoc,
+                operation.GetNameLocation()
+            )
+            {
+                IsGrpc = true,
+            },
+            "For"
+                when HasSimpleName(type, "RestService")
+                    && GetTypeArguments(call) is [var contract, ..]
+                    && match.IsTypeInNamespaces(type, ["Refit"]) => new(
+                SyntaxNameIndex.GetSimpleName(contract) ?? contract.ToString(),
+                ClientKind.Refit,
+                operation.GetNameLocation()
+            ),
+            _ => null,
+        };
+        return builder is not null && TryAddUnboundClientWithAddress(builder, call, operation, match);
+    }
+
+    private bool AddUnboundHttpClientCreation(
+        BaseObjectCreationExpressionSyntax creation,
+        IOperation operation,
+        UnboundNameMatcher match
+    )
+    {
+        var builder = AddClient(
+            new(operation.GetContainingTypeName(), ClientKind.AdHoc, creation.GetLocation()) { IsMatchedByName = true },
+            operation
+        );
+        builder.Resilience = ResilienceCombination.CreateUnknown(builder.Location);
+        _buildersByCreation[new(creation.SyntaxTree, creation.SpanStart)] = builder;
+        AddAddress(builder, SyntacticAssignments.FindAssignedValue(creation, "BaseAddress"), match);
+        return true;
+    }
+
+    private bool TryAddUnboundClientWithAddress(
+        ClientFactBuilder builder,
+        InvocationExpressionSyntax call,
+        IOperation operation,
+        UnboundNameMatcher match
+    )
+    {
+        if (
+            UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "address") is not { } address
+            || !match.MayBeStringOrUri(address)
+        )
+        {
+            return false;
+        }
+
+        builder.IsMatchedByName = true;
+        builder.Resilience = ResilienceCombination.CreateUnknown(builder.Location);
+        AddAddress(AddClient(builder, operation), address, match);
+        return true;
+    }
+
+    /// <summary>
+    /// Adds a call of a known client that does not bind, typically because an argument's type is generated or missing.
+    /// </summary>
+    private bool TryAddUnboundCallOfKnownClient(ExpressionSyntax expression, UnboundNameMatcher match)
+    {
+        if (
+            expression is not InvocationExpressionSyntax call
+            || UnboundNameMatcher.GetReceiverExpression(call) is not { } receiver
+            || !_context.IsType(match.GetExpressionType(receiver), HttpClientMethods.HttpClientTypeName)
+            || match.GetOperation(call) is not { } operation
+            || FindClientsForReceiver(match.GetOperation(receiver)) is not [_, ..] builders
+        )
+        {
+            return false;
+        }
+
+        var uri = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "requestUri");
+        var address = uri is null ? null : UnboundAddressResolver.Resolve(uri, match, _context, _cancellationToken);
+        var isAbsolute =
+            address?.Key is not null || address?.Text?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true;
+        var method = SyntaxNameIndex.GetSimpleName(call)!;
+        var site = new ClientCallSite(
+            method,
+            !HttpClientMethods.IsSafeMethodName(method),
+            CallOutcome.Propagates,
+            IsInResiliencePipeline: false,
+            isAbsolute ? address : null,
+            call.GetLocation()
+        );
+        builders.ForEach(builder => AddCall(builder, site, operation));
+        return true;
+    }
+
+    /// <summary>
+    /// Adds an unbound call of an unknown client. It requires an absolute HTTP URL, to rule out unrelated methods.
+    /// </summary>
+    private bool TryAddUnboundCallOfUnknownClient(ExpressionSyntax expression, UnboundNameMatcher match)
+    {
+        if (
+            expression is not InvocationExpressionSyntax call
+            || UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "requestUri") is not { } uri
+            || !match.IsAnyImported(["System.Net.Http"], call)
+            || !match.MayCallMethod(call, ["HttpClient"], m =>
+                m.ContainingType.Name is "HttpClient" or "HttpClientJsonExtensions"
+            )
+            || !match.MayBeStringOrUri(uri)
+            || match.GetOperation(call) is not { } operation
+        )
+        {
+            return false;
+        }
+
+        var address = UnboundAddressResolver.Resolve(uri, match, _context, _cancellationToken);
+        if (
+            address.Text is not { } text
+            || !text.StartsWith("http", StringComparison.OrdinalIgnoreCase)
+            || UriEndpointParser.Parse(text) is not { Endpoints.Count: > 0 }
+        )
+        {
+            return false;
+        }
+
+        var name = operation.GetContainingTypeName();
+        var isDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(operation);
+        var draft = _builders.Find(d =>
+            d is { IsMatchedByName: true, Kind: ClientKind.AdHoc, IsGrpc: false }
+            && d.Name == name
+            && d.IsDevelopmentOnly == isDevelopmentOnly
+        )
+            ?? AddClient(
+                new(name, ClientKind.AdHoc, operation.GetNameLocation())
+                {
+                    IsMatchedByName = true,
+                    Resilience = ResilienceCombination.CreateUnknown(operation.GetNameLocation()),
+                },
+                operation
+            );
+        var method = SyntaxNameIndex.GetSimpleName(call)!;
+        draft.Calls.Add(
+            new(
+                method,
+                !HttpClientMethods.IsSafeMethodName(method),
+                CallOutcome.Unknown,
+                IsInResiliencePipeline: false,
+                address,
+                operation.GetNameLocation()
+            )
+        );
+        return true;
+    }
+
+    private void AddAddress(ClientFactBuilder builder, ExpressionSyntax? address, UnboundNameMatcher match)
+    {
+        if (address is not null)
+        {
+            builder.Addresses.Add(UnboundAddressResolver.Resolve(address, match, _context, _cancellationToken));
+        }
+    }
+
+    /// <summary>Returns a registration and the calls chained to its builder, up to the next registration.</summary>
+    private static IEnumerable<InvocationExpressionSyntax> GetBuilderChain(InvocationExpressionSyntax registration)
+    {
+        var current = registration;
+        while (true)
+        {
+            yield return current;
+            if (
+                current.Parent is not MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax next }
+                || IsRegistrationOrCreationMethod(SyntaxNameIndex.GetSimpleName(next) ?? "")
+            )
+            {
+                yield break;
+            }
+
+            current = next;
+        }
+    }
+
+    private static IReadOnlyList<TypeSyntax> GetTypeArguments(InvocationExpressionSyntax call) =>
+        call.Expression switch
+        {
+            MemberAccessExpressionSyntax { Name: GenericNameSyntax name } => name.TypeArgumentList.Arguments,
+            MemberBindingExpressionSyntax { Name: GenericNameSyntax name } => name.TypeArgumentList.Arguments,
+            GenericNameSyntax name => name.TypeArgumentList.Arguments,
+            _ => [],
+        };
+
+    private static bool HasSimpleName(ExpressionSyntax type, string name) =>
+        type switch
+        {
+            SimpleNameSyntax simple => simple.Identifier.ValueText == name,
+            MemberAccessExpressionSyntax access => access.Name.Identifier.ValueText == name,
+            _ => false,
+        };
+}

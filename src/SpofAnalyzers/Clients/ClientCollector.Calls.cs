@@ -1,0 +1,233 @@
+using SpofAnalyzers.Connections;
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Clients;
+
+/// <content>Finds the property assignments and calls of clients, and attributes each to the clients it may refer to.</content>
+internal sealed partial class ClientCollector
+{
+    private void VisitPropertyAssignment(ISimpleAssignmentOperation assignment)
+    {
+        if (
+            assignment.Target is not IPropertyReferenceOperation { Instance: { } client } target
+            || !_context.IsType(target.Property.ContainingType, HttpClientMethods.HttpClientTypeName)
+        )
+        {
+            return;
+        }
+
+        foreach (var builder in FindClients(client))
+        {
+            new ClientSetupReader(_context, _cancellationToken).Read(builder, assignment);
+        }
+    }
+
+    private void VisitHttpCall(IInvocationOperation call)
+    {
+        if (!HttpClientMethods.IsRequestCall(call, _context))
+        {
+            return;
+        }
+
+        var site = HttpCallReader.Read(call, _context, _cancellationToken);
+        var drafts = FindClientsForReceiver(call.GetReceiver());
+        if (drafts.Count == 0 && site.Address is not null)
+        {
+            drafts = [GetOrAddClientOfUnknownOrigin(call)];
+        }
+
+        foreach (var draft in drafts)
+        {
+            AddCall(draft, site, call);
+        }
+    }
+
+    /// <summary>
+    /// Returns the clients that a receiver refers to. For a method parameter, returns those that the callers pass.
+    /// </summary>
+    private List<ClientFactBuilder> FindClientsForReceiver(IOperation? receiver)
+    {
+        var builders = FindClients(receiver).ToList();
+        if (
+            builders.Count == 0
+            && receiver?.UnwrapConversionsAndAwaits()
+                is IParameterReferenceOperation
+                {
+                    Parameter:
+                    {
+                        ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method
+                    } parameter
+                }
+        )
+        {
+            foreach (var caller in Callers.Get(_context).FindInvocations(method, _cancellationToken))
+            {
+                builders.AddRange(FindClients(caller.Arguments.FindArgument(parameter.Name)).Where(d => !builders.Contains(d)));
+            }
+        }
+
+        return builders;
+    }
+
+    /// <summary>
+    /// Returns the placeholder for a client of unknown origin. Its calls to absolute URLs are still dependencies.
+    /// </summary>
+    private ClientFactBuilder GetOrAddClientOfUnknownOrigin(IInvocationOperation call)
+    {
+        var name = call.GetContainingTypeName();
+        var isDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(call);
+        if (_clientsOfUnknownOrigin.Find(d => d.Name == name && d.IsDevelopmentOnly == isDevelopmentOnly) is { } known)
+        {
+            return known;
+        }
+
+        var builder = AddClient(
+            new ClientFactBuilder(name, ClientKind.AdHoc, call.GetNameLocation()) { IsRegistered = false },
+            call
+        );
+        _clientsOfUnknownOrigin.Add(builder);
+        return builder;
+    }
+
+    private void AddCall(ClientFactBuilder builder, ClientCallSite site, IOperation call)
+    {
+        _calls.Add((builder, builder.Calls.Count, call));
+        builder.Calls.Add(site);
+    }
+
+    private IEnumerable<ClientFactBuilder> FindClients(IOperation? value) =>
+        ClientOrigin.FindAll(value, _context, _cancellationToken).SelectMany(FindClientsByOrigin).Distinct();
+
+    private IEnumerable<ClientFactBuilder> FindClientsByOrigin(ClientOrigin origin)
+    {
+        switch (origin)
+        {
+            case ClientOrigin.Creation creation when _buildersByCreation.TryGetValue(creation, out var created):
+                return [created];
+            case ClientOrigin.Named named when _buildersByName.TryGetValue(named.Name, out var registered):
+                return [registered];
+            case ClientOrigin.Injected injected:
+                return _builders.Where(d => d.Types.Exists(t => IsSameOrDerivedType(t, injected.Type)));
+            default:
+                return [];
+        }
+    }
+
+    private static bool IsSameOrDerivedType(INamedTypeSymbol type, INamedTypeSymbol baseType)
+    {
+        for (var current = type; current is not null; current = current.BaseType)
+        {
+            if (CrossCompilationSymbolComparer.Instance.Equals(current.OriginalDefinition, baseType))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Adds the calls to methods of Refit interfaces.</summary>
+    private void AddRefitCalls()
+    {
+        foreach (var builder in _builders.Where(d => d.Kind == ClientKind.Refit))
+        {
+            foreach (
+                var method in builder
+                    .Types.SelectMany(t => t.GetMembers().OfType<IMethodSymbol>())
+                    .Where(m => m.MethodKind == MethodKind.Ordinary)
+            )
+            {
+                var attributes = method
+                    .GetAttributes()
+                    .Select(a => a.AttributeClass)
+                    .Where(a => a.IsInNamespace("Refit"))
+                    .Select(a => a!.Name)
+                    .ToList();
+                var isUnsafe = !attributes.Exists(a => a is "GetAttribute" or "HeadAttribute" or "OptionsAttribute");
+                var failure = CallFailureMode.GetForRefit(_context, _cancellationToken);
+                foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken))
+                {
+                    var outcome =
+                        failure == CallFailureMode.RefitWrapped && ReturnsErrorWithoutThrowing(call)
+                            ? CallOutcome.Unknown
+                            : CallOutcome.Propagates;
+                    var site = new ClientCallSite(
+                        method.Name,
+                        isUnsafe,
+                        outcome,
+                        IsInResiliencePipeline: false,
+                        null,
+                        call.Syntax.GetLocation()
+                    );
+                    AddCall(builder, site with { Failure = failure, HasTimeout = attributes.Contains("TimeoutAttribute") }, call);
+                }
+            }
+        }
+    }
+
+    /// <summary>
+    /// Adds the calls of generated gRPC clients. Their classes are matched by name, because a build generates them.
+    /// </summary>
+    private void AddGrpcCalls()
+    {
+        foreach (var builder in _builders.Where(d => d.IsGrpc))
+        {
+            var calls =
+                from type in builder.GeneratedClients
+                from tree in _trees
+                where FileWordFilter.Get(tree, _cancellationToken).MayMention(type)
+                from call in SyntaxNameIndex.Get(tree, _cancellationToken).AllCalls
+                where IsCallOnType(type, call)
+                select call;
+            foreach (var call in calls)
+            {
+                if (_bodies.GetOperation(call, _cancellationToken) is { } operation)
+                {
+                    var site = new ClientCallSite(
+                        SyntaxNameIndex.GetSimpleName(call)!,
+                        IsUnsafeHttpMethod: true,
+                        CallOutcome.Propagates,
+                        IsInResiliencePipeline: false,
+                        null,
+                        call.GetLocation()
+                    );
+                    var hasDeadline = call.ArgumentList.DescendantTokens().Any(token => token.ValueText == "deadline");
+                    AddCall(builder, site with { HasTimeout = hasDeadline }, operation);
+                }
+            }
+        }
+    }
+
+    private bool IsCallOnType(string typeName, InvocationExpressionSyntax call) =>
+        call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: not "WithHost" } access
+        && _context.GetSemanticModel(call.SyntaxTree).GetTypeInfo(access.Expression, _cancellationToken).Type?.Name == typeName;
+
+    /// <summary>Determines how the failure of each call is handled, and which calls are fallbacks for others.</summary>
+    private void AnalyzeFailureHandling()
+    {
+        var analysis = new CallFailureAnalysis(_context, _cancellationToken);
+        foreach (var (builder, index, call) in _calls.Where(c => !c.Draft.IsOwnedByCallingProject))
+        {
+            analysis.AddCall(call, builder.Calls[index]);
+        }
+
+        var unused = new UnusedClassFinder(_context, _trees, _cancellationToken);
+        foreach (var (builder, index, call) in _calls.Where(c => !c.Draft.IsOwnedByCallingProject))
+        {
+            builder.Calls[index] = analysis.AnalyzeCallSite(builder.Calls[index], call) with
+            {
+                UnusedContainingTypeName = unused.FindUnusedContainingClass(call.Syntax),
+            };
+        }
+    }
+
+    /// <summary>
+    /// Returns true if a Refit call returns its error in the response, so catch clauses do not show how it is handled.
+    /// </summary>
+    private static bool ReturnsErrorWithoutThrowing(IInvocationOperation call) =>
+        call.Type is INamedTypeSymbol { TypeArguments: [{ Name: "IApiResponse" or "ApiResponse" }] }
+        && !call.GetRootOperation()
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Any(i => i.TargetMethod.Name.StartsWith("EnsureSuccess", StringComparison.Ordinal));
+}

@@ -1,0 +1,199 @@
+using SpofAnalyzers.Connections;
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Clients;
+
+/// <content>Finds calls through vendor SDKs, which have built-in endpoints.</content>
+internal sealed partial class ClientCollector
+{
+    private void AddVendorSdkCalls()
+    {
+        foreach (var library in _context.Options.Models.Libraries)
+        {
+            if (library.Vendor is not { ClientTypeSuffixes.Length: > 0 } vendor)
+            {
+                continue;
+            }
+
+            var calls = GetTreesImportingLibrary(library)
+                .SelectMany(t => SyntaxNameIndex.Get(t, _cancellationToken).AllCalls)
+                .Select(c => MatchVendorCall(library, vendor, c))
+                .OfType<IOperation>()
+                .ToArray();
+            if (calls.Length == 0 || IsConfiguredByAspireIntegration(library))
+            {
+                continue;
+            }
+
+            var unknownResilience = ResilienceCombination.CreateUnknown(calls[0].GetNameLocation());
+            var builder = new ClientFactBuilder(vendor.Name, ClientKind.Library, calls[0].GetNameLocation())
+            {
+                IsDevelopmentOnly = Array.TrueForAll(calls, DevelopmentOnlyCode.IsDevelopmentOnly),
+                IsMatchedByName = Array.TrueForAll(calls, c => c is not IInvocationOperation),
+                Resilience =
+                    library.Defaults is { } defaults && defaults.AreInEffect(_context, _cancellationToken)
+                        ? unknownResilience with
+                        {
+                            HasRetry = true,
+                            Retries = defaults.Retries,
+                        }
+                        : unknownResilience,
+            };
+            builder.Addresses.Add(ResolveVendorAddress(library, vendor, builder.Location));
+            _builders.Add(builder);
+            foreach (var call in calls)
+            {
+                var method = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
+                AddCall(
+                    builder,
+                    new(
+                        method,
+                        Vendor.MayChangeState(method),
+                        CallOutcome.Propagates,
+                        IsInResiliencePipeline: false,
+                        null,
+                        call.Syntax.GetLocation()
+                    ),
+                    call
+                );
+            }
+        }
+    }
+
+    /// <summary>
+    /// Returns true if an Aspire integration creates all clients of a library, so its connection has the address.
+    /// </summary>
+    private bool IsConfiguredByAspireIntegration(Library library)
+    {
+        var integrations = _context
+            .Options.Models.Libraries.Where(row => row.Namespaces.Contains(library.Namespaces[0]))
+            .SelectMany(row => row.Apis)
+            .Where(api => api.TakesConnectionOrServiceName)
+            .ToArray();
+        return integrations.Length > 0
+            && FindFilesMentioning(integrations.Select(api => api.Name)).Any(file => file.Names.GetCalls(file.Name).Any())
+            && !FindFilesMentioning(integrations[0].Library.Services)
+                .Any(file => file.Names.GetObjectCreations(file.Name).Count > 0);
+
+        IEnumerable<(SyntaxNameIndex Names, string Name)> FindFilesMentioning(IEnumerable<string> names) =>
+            from tree in _context.Compilation.SyntaxTrees.Concat(
+                _context.Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees)
+            )
+            from name in names
+            where FileWordFilter.Get(tree, _cancellationToken).MayMention(name)
+            select (SyntaxNameIndex.Get(tree, _cancellationToken), name);
+    }
+
+    private IEnumerable<SyntaxTree> GetTreesImportingLibrary(Library library) =>
+        _trees.Where(t => ImportedNamespaces.Get(_context).MayUseNamespaceOrChild(library.Namespaces[0], t, _cancellationToken));
+
+    /// <summary>Returns the operation of a call to a vendor SDK, or null. If the SDK is not available, matches by name.</summary>
+    private IOperation? MatchVendorCall(Library library, Vendor vendor, InvocationExpressionSyntax invocation)
+    {
+        _cancellationToken.ThrowIfCancellationRequested();
+        if (!Vendor.MayBeRemoteCall(SyntaxNameIndex.GetSimpleName(invocation) ?? ""))
+        {
+            return null;
+        }
+
+        var operation = _bodies.GetOperation(invocation, _cancellationToken);
+        if (operation is IInvocationOperation bound)
+        {
+            if (!vendor.IsRemoteCall(bound.TargetMethod, library))
+            {
+                return null;
+            }
+
+            _boundCount++;
+        }
+        else if (_nameMatcher is null || !IsVendorCallByName(library, vendor, invocation, _nameMatcher))
+        {
+            return null;
+        }
+        else
+        {
+            _matchedByNameCount++;
+        }
+
+        _candidateCount++;
+        return operation;
+    }
+
+    /// <summary>Returns true if a call chain starts at an unresolved type named like a client of an imported library.</summary>
+    private static bool IsVendorCallByName(
+        Library library,
+        Vendor vendor,
+        InvocationExpressionSyntax call,
+        UnboundNameMatcher match
+    )
+    {
+        var start = call.Expression;
+        while (start is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } or InvocationExpressionSyntax)
+        {
+            start = start is MemberAccessExpressionSyntax access
+                ? access.Expression
+                : ((InvocationExpressionSyntax)start).Expression;
+        }
+
+        var type = GetUnresolvedTypeName(start, match);
+        return start != call.Expression
+            && type is not null
+            && vendor.IsClientType(type)
+            && match.IsLibraryReferenced([], library.Namespaces, call);
+    }
+
+    private static string? GetUnresolvedTypeName(ExpressionSyntax expression, UnboundNameMatcher match)
+    {
+        if (
+            expression is BaseObjectCreationExpressionSyntax creation
+            && SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } created
+        )
+        {
+            return SyntaxNameIndex.GetSimpleName(created);
+        }
+
+        if (match.GetExpressionType(expression) is { Name: not "" } type)
+        {
+            return type is IErrorTypeSymbol ? type.Name : null;
+        }
+
+        return (expression as IdentifierNameSyntax)?.Identifier.ValueText;
+    }
+
+    /// <summary>Returns the address that the program configures for a vendor SDK, else the vendor's default address.</summary>
+    private AddressFact ResolveVendorAddress(Library library, Vendor vendor, Location location)
+    {
+        SyntaxTree[] trees =
+        [
+            .. GetTreesImportingLibrary(library),
+            .. _context
+                .Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees)
+                .Where(t => FileWordFilter.Get(t, _cancellationToken).MayMention(library.Namespaces[0])),
+        ];
+        var configured = EndpointSinks
+            .Extract(_context, trees, _cancellationToken)
+            .Where(s => s.Api.Library == library && !s.IsDevelopmentOnly)
+            .Select(s => s.Address)
+            .GroupBy(a => (a.Source, a.Key, a.Text))
+            .Select(g => g.First())
+            .ToArray();
+        return configured.Length switch
+        {
+            0
+                when vendor.OtherHostClientType is { } type
+                    && Array.Exists(trees, t => SyntaxNameIndex.Get(t, _cancellationToken).GetObjectCreations(type).Count > 0) =>
+                AddressFact.CreateUnknown($"'{type}' is given an address, but its library could not be resolved", location),
+            0 => new AddressFact
+            {
+                Source = AddressSource.Literal,
+                Text = "https://" + vendor.Host,
+                Location = location,
+            },
+            1 => configured[0],
+            _ => AddressFact.CreateUnknown(
+                $"clients of {vendor.Name} are configured with different addresses",
+                configured[0].Location
+            ),
+        };
+    }
+}

@@ -1,0 +1,114 @@
+using SpofAnalyzers.Connections;
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Clients;
+
+/// <summary>Accumulates the registrations and calls of one client, and then builds its <see cref="ClientFact"/>.</summary>
+internal sealed class ClientFactBuilder(string name, ClientKind kind, Location location)
+{
+    public string Name { get; } = name;
+
+    public ClientKind Kind { get; set; } = kind;
+
+    public Location Location { get; set; } = location;
+
+    public bool IsGrpc { get; set; }
+
+    /// <summary>
+    /// Whether <c>IHttpClientFactory</c> creates the client, so that <c>ConfigureHttpClientDefaults</c> applies.
+    /// </summary>
+    public bool IsFromFactory { get; set; }
+
+    /// <summary>False for a name that is used but registered elsewhere.</summary>
+    public bool IsRegistered { get; set; } = true;
+
+    /// <summary>
+    /// Whether all uses can be found. False for an ad hoc client, or one that may be resolved in untracked ways.
+    /// </summary>
+    public bool CanTrackUsage { get; set; }
+
+    /// <summary>The typed client and its implementation; for Refit, the interface.</summary>
+    public List<INamedTypeSymbol> Types { get; } = [];
+
+    /// <summary>The simple names of the generated gRPC clients that use this registration or channel.</summary>
+    public HashSet<string> GeneratedClients { get; } = [];
+
+    public List<AddressFact> Addresses { get; } = [];
+
+    public List<ClientCallSite> Calls { get; } = [];
+
+    public ResilienceFact Resilience { get; set; } = ResilienceFact.None;
+
+    public HedgingRoutes? HedgingRoutes { get; set; }
+
+    /// <summary>The message handlers that the client's registrations add, outermost first.</summary>
+    public List<HandlerStep> Handlers { get; } = [];
+
+    /// <summary>The assignments to the client's <c>Timeout</c> property.</summary>
+    public List<SyntaxNode> TimeoutAssignments { get; } = [];
+
+    public bool IsDefaultResilienceRemoved { get; set; }
+
+    public double? TimeoutSeconds { get; set; }
+
+    public bool IsDevelopmentOnly { get; set; }
+
+    /// <summary>
+    /// The location of the registration if it is in another project; null if <see cref="Location"/> is the registration.
+    /// </summary>
+    public Location? ExternalRegistration { get; init; }
+
+    /// <summary>
+    /// Whether the client is reported by the projects that call its setup method. It is tracked here only so that its calls
+    /// are not attributed to another client.
+    /// </summary>
+    public bool IsOwnedByCallingProject { get; set; }
+
+    public bool IsMatchedByName { get; set; }
+
+    /// <summary>The simple names of the client's types. A generated gRPC client may be known only by its name.</summary>
+    public IReadOnlyCollection<string> TypeNames =>
+        [.. Types.Select(t => t.Name).Concat(IsGrpc ? [Name] : []).Where(n => n.Length > 0).Distinct()];
+
+    public ClientFact Build(ClientDefaults defaults, ClientUse use)
+    {
+        var resilience =
+            IsFromFactory && !IsDefaultResilienceRemoved ? defaults.Resilience.CombineNested(Resilience) : Resilience;
+        if (!IsRegistered)
+        {
+            resilience = resilience.CombineNested(ResilienceCombination.CreateUnknown(Location));
+        }
+
+        var appliedDefaults = IsFromFactory ? defaults : ClientDefaults.None;
+        return new ClientFact
+        {
+            Name = Name,
+            Kind = Kind,
+            IsGrpc = IsGrpc,
+            Address = GetEffectiveAddress(),
+            HasBaseAddress = Addresses.Exists(a => a.Source != AddressSource.Unknown),
+            Resilience = resilience,
+            Location = Location,
+            ExternalRegistration = ExternalRegistration,
+            IsRegistered = IsRegistered,
+            IsUsingFactoryDefaults = IsFromFactory && !IsDefaultResilienceRemoved,
+            Calls = Calls,
+            HedgingRoutes = HedgingRoutes,
+            Handlers = Handlers,
+            Defaults = IsFromFactory && IsDefaultResilienceRemoved ? defaults.WithoutResilience() : appliedDefaults,
+            TimeoutAssignments = TimeoutAssignments,
+            TimeoutSeconds = TimeoutSeconds,
+            IsDevelopmentOnly = IsDevelopmentOnly,
+            IsMatchedByName = IsMatchedByName,
+            Use = use,
+            TypeNames = TypeNames,
+        };
+    }
+
+    /// <summary>Returns the last known address, because the configuration delegates of a client run in order.</summary>
+    private AddressFact GetEffectiveAddress() =>
+        Addresses.FindLast(a => a.Source != AddressSource.Unknown)
+        ?? Calls.Find(c => c.Address is not null)?.Address
+        ?? Addresses.FirstOrDefault()
+        ?? AddressFact.CreateUnknown("no address is set where the client is registered or used", Location);
+}

@@ -1,0 +1,66 @@
+using SpofAnalyzers.Connections;
+
+namespace SpofAnalyzers.Clients;
+
+/// <summary>The client names that code passes to <c>IHttpClientFactory.CreateClient</c>.</summary>
+/// <param name="Names">The constant names, and the source text of the computed ones.</param>
+/// <param name="HasComputedName">True if a name is computed, so that any client may be requested.</param>
+internal sealed record RequestedClientNames(IReadOnlyCollection<string> Names, bool HasComputedName)
+{
+    public static RequestedClientNames None { get; } = new([], false);
+
+    public bool MayInclude(string name) => HasComputedName || Names.Contains(name);
+}
+
+/// <summary>Determines whether a registered client is used.</summary>
+/// <remarks>
+/// A typed client is used if its type is mentioned outside its own declaration and registration, for example in a constructor,
+/// a handler's parameter, a property or a call to the service provider.
+/// </remarks>
+internal sealed class ClientUsageClassifier(
+    FactContext context,
+    RequestedClientNames requestedNames,
+    CancellationToken cancellationToken
+)
+{
+    public ClientUse ClassifyUsage(ClientFactBuilder builder)
+    {
+        if (
+            !builder.CanTrackUsage
+            || requestedNames.MayInclude(builder.Name)
+            || ClientTypeReferences.IsAnyReferenced(builder.TypeNames, context.Compilation.SyntaxTrees, cancellationToken)
+        )
+        {
+            return ClientUse.Used;
+        }
+
+        return IsPrivateToCompilation(builder) ? ClientUse.Unused : ClientUse.UnusedInThisCompilation;
+    }
+
+    /// <summary>Returns true if the client's types are declared in this compilation and no other assembly can use them.</summary>
+    private bool IsPrivateToCompilation(ClientFactBuilder builder) =>
+        builder.Types.Count > 0
+        && builder.Types.TrueForAll(t =>
+            SymbolEqualityComparer.Default.Equals(t.ContainingAssembly, context.Compilation.Assembly)
+            && (
+                context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
+                || (IsInternal(t) && !HasInternalsVisibleTo)
+            )
+        );
+
+    private bool HasInternalsVisibleTo =>
+        context.Compilation.Assembly.GetAttributes().Any(a => a.AttributeClass?.Name == "InternalsVisibleToAttribute");
+
+    private static bool IsInternal(INamedTypeSymbol type)
+    {
+        for (var at = type; at is not null; at = at.ContainingType)
+        {
+            if (at.DeclaredAccessibility is Accessibility.Internal or Accessibility.Private)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,36 @@
+namespace SpofAnalyzers.Clients;
+
+/// <summary>
+/// Recognizes the configuration keys of Microsoft.Extensions.ServiceDiscovery: <c>Services:{name}:{scheme or
+/// endpoint}[:{index}]</c>.
+/// </summary>
+internal static class ServiceDiscoveryConfiguration
+{
+    public static readonly string[] AssemblyNames =
+    [
+        "Microsoft.Extensions.ServiceDiscovery",
+        "Microsoft.Extensions.ServiceDiscovery.Abstractions",
+    ];
+
+    public static bool IsEndpointKey(string key, FactContext context) =>
+        GetEndpointListKey(key) is not null && AssemblyNames.Any(context.ReferencedAssemblies.Contains);
+
+    /// <summary>
+    /// Returns the key of the list that contains an endpoint (<c>Services:catalog:https</c>); null for other keys.
+    /// </summary>
+    public static string? GetEndpointListKey(string key)
+    {
+        var parts = key.Split(':');
+        var isEndpoint =
+            parts[0].Equals("services", StringComparison.OrdinalIgnoreCase)
+            && (parts.Length == 3 || (parts.Length == 4 && parts[3].Length > 0 && parts[3].All(char.IsDigit)));
+        return isEndpoint ? string.Join(":", parts, 0, 3) : null;
+    }
+
+    /// <summary>
+    /// Returns true if service discovery is enabled for all clients, directly or through <c>AddServiceDefaults</c>.
+    /// </summary>
+    public static bool IsEnabledForAllClients(FactContext context, CancellationToken cancellationToken) =>
+        CompilationIdentifiers.Get(context).Contains("AddServiceDiscovery", cancellationToken)
+        || CompilationIdentifiers.Get(context).Contains("AddServiceDefaults", cancellationToken);
+}

@@ -1,0 +1,68 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>Analyzes the branches of a function syntactically.</summary>
+internal static class BranchAnalysis
+{
+    /// <summary>
+    /// Returns true if two nodes are in different arms of a branch, or the first is in a guard clause that exits.
+    /// </summary>
+    public static bool AreMutuallyExclusive(SyntaxNode first, SyntaxNode second)
+    {
+        if (first.SyntaxTree != second.SyntaxTree)
+        {
+            return false;
+        }
+
+        SyntaxNode? firstPart = first;
+        while (firstPart.Parent is { } parent && !parent.Span.Contains(second.Span))
+        {
+            firstPart = parent;
+        }
+
+        return firstPart.Parent switch
+        {
+            IfStatementSyntax { Else: { } otherwise } choice => firstPart == choice.Statement
+                ? otherwise.Span.Contains(second.Span)
+                : firstPart == otherwise && choice.Statement.Span.Contains(second.Span),
+            ConditionalExpressionSyntax choice => firstPart != choice.Condition && !choice.Condition.Span.Contains(second.Span),
+            SwitchStatementSyntax choice => firstPart is SwitchSectionSyntax && !choice.Expression.Span.Contains(second.Span),
+            SwitchExpressionSyntax choice => firstPart is SwitchExpressionArmSyntax
+                && !choice.GoverningExpression.Span.Contains(second.Span),
+            BlockSyntax => IsGuardClauseContaining(firstPart, first),
+            CompilationUnitSyntax => firstPart is GlobalStatementSyntax { Statement: var statement }
+                && IsGuardClauseContaining(statement, first),
+            _ => false,
+        };
+    }
+
+    /// <summary>Returns true if a node runs only under some condition within its function.</summary>
+    public static bool IsConditional(SyntaxNode node)
+    {
+        for (
+            var at = node;
+            at.Parent
+                is { } parent
+                    and not (MemberDeclarationSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
+            at = parent
+        )
+        {
+            var isInBranch = parent switch
+            {
+                IfStatementSyntax ifStatement => at != ifStatement.Condition,
+                ConditionalExpressionSyntax conditional => at != conditional.Condition,
+                _ => parent is SwitchSectionSyntax or SwitchExpressionArmSyntax or CatchClauseSyntax,
+            };
+            if (isInBranch)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static bool IsGuardClauseContaining(SyntaxNode statement, SyntaxNode node) =>
+        statement is IfStatementSyntax { Statement: var guarded }
+        && guarded.Span.Contains(node.Span)
+        && guarded is BlockSyntax { Statements: [.., ReturnStatementSyntax or ThrowStatementSyntax] };
+}

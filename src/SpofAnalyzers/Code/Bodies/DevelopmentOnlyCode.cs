@@ -1,0 +1,216 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>
+/// Detects code that runs only in development: after an environment check, in <c>#if DEBUG</c>, or at design time.
+/// </summary>
+internal static class DevelopmentOnlyCode
+{
+    private static readonly HashSet<string> DevelopmentEnvironmentNames = new(
+        FactOptions.DevelopmentEnvironments,
+        StringComparer.OrdinalIgnoreCase
+    );
+
+    /// <summary>Returns true if an operation can run only in a development environment.</summary>
+    public static bool IsDevelopmentOnly(IOperation operation)
+    {
+        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        {
+            if (at is IConditionalOperation conditional && IsDevelopmentArm(below, conditional))
+            {
+                return true;
+            }
+
+            if (at is IBlockOperation block && IsAfterDevelopmentGuard(block, below))
+            {
+                return true;
+            }
+        }
+
+        return IsUnderDebugDirective(operation.Syntax) || IsDesignTime(operation);
+    }
+
+    /// <summary>Returns the conditional whose development-only arm contains an operation, or null if there is none.</summary>
+    public static IConditionalOperation? FindEnclosingEnvironmentCheck(IOperation operation)
+    {
+        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        {
+            if (at is IConditionalOperation conditional && IsDevelopmentArm(below, conditional))
+            {
+                return conditional;
+            }
+        }
+
+        return null;
+    }
+
+    private static bool IsDevelopmentArm(IOperation arm, IConditionalOperation conditional) =>
+        arm != conditional.Condition
+        && IsTrueInDevelopmentOnly(conditional.Condition) is { } isDevelopment
+        && isDevelopment == (arm == conditional.WhenTrue);
+
+    /// <summary>
+    /// Returns true if a condition holds only in development, false if it fails only in development, else null.
+    /// </summary>
+    public static bool? IsTrueInDevelopmentOnly(IOperation condition)
+    {
+        switch (condition)
+        {
+            case IConversionOperation conversion:
+                return IsTrueInDevelopmentOnly(conversion.Operand);
+            case IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not:
+                return !IsTrueInDevelopmentOnly(not.Operand);
+            case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and:
+                // "development && x" holds only in development, but "!development && x" implies nothing about the else arm.
+                return IsTrueInDevelopmentOnly(and.LeftOperand) == true || IsTrueInDevelopmentOnly(and.RightOperand) == true
+                    ? true
+                    : null;
+            case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalOr } or:
+                var left = IsTrueInDevelopmentOnly(or.LeftOperand);
+                return left is not null && left == IsTrueInDevelopmentOnly(or.RightOperand) ? left : null;
+            case IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } equals:
+                return
+                    IsDevelopmentComparison(equals.LeftOperand, equals.RightOperand)
+                    || IsDevelopmentComparison(equals.RightOperand, equals.LeftOperand)
+                    ? equals.OperatorKind == BinaryOperatorKind.Equals
+                    : null;
+            case IInvocationOperation call:
+                return ClassifyEnvironmentCheckCall(call);
+            case ILocalReferenceOperation local:
+                return LocalWrites.GetSingleValue(local) is { } written && written is not ILocalReferenceOperation
+                    ? IsTrueInDevelopmentOnly(written)
+                    : null;
+            case IPropertyReferenceOperation { Property.Name: "IsDevelopment" }:
+                return true;
+            default:
+                return null;
+        }
+    }
+
+    private static bool? ClassifyEnvironmentCheckCall(IInvocationOperation call)
+    {
+        switch (call.TargetMethod.Name)
+        {
+            case "IsDevelopment":
+                return true;
+            case "IsProduction":
+                return null;
+            case "IsEnvironment":
+                var name =
+                    call.Arguments.Select(a => a.Value.ConstantValue)
+                        .FirstOrDefault(c => c is { HasValue: true, Value: string })
+                        .Value as string;
+                return name is not null && DevelopmentEnvironmentNames.Contains(name) ? true : null;
+            case "Equals":
+                var operands = call.Instance is null
+                    ? call.Arguments.Select(a => a.Value).ToArray()
+                    : [call.Instance, .. call.Arguments.Select(a => a.Value)];
+                return
+                    operands.Length >= 2
+                    && (IsDevelopmentComparison(operands[0], operands[1]) || IsDevelopmentComparison(operands[1], operands[0]))
+                    ? true
+                    : null;
+            default:
+                return null;
+        }
+    }
+
+    /// <summary>Returns true for the operands of a comparison such as <c>env.EnvironmentName == "Development"</c>.</summary>
+    private static bool IsDevelopmentComparison(IOperation environment, IOperation name)
+    {
+        var isEnvironment =
+            environment is IPropertyReferenceOperation { Property.Name: "EnvironmentName" }
+            || (
+                environment is IInvocationOperation { TargetMethod.Name: "GetEnvironmentVariable" } call
+                && call.Arguments.Length > 0
+                && call.Arguments[0].Value.ConstantValue
+                    is { HasValue: true, Value: "ASPNETCORE_ENVIRONMENT" or "DOTNET_ENVIRONMENT" }
+            );
+        return isEnvironment
+            && name.ConstantValue is { HasValue: true, Value: string text }
+            && DevelopmentEnvironmentNames.Contains(text);
+    }
+
+    /// <summary>Returns true if a guard such as <c>if (!env.IsDevelopment()) return;</c> precedes the statement.</summary>
+    private static bool IsAfterDevelopmentGuard(IBlockOperation block, IOperation statement)
+    {
+        foreach (var before in block.Operations)
+        {
+            if (before == statement)
+            {
+                return false;
+            }
+
+            if (
+                before is IConditionalOperation { WhenFalse: null } guard
+                && IsTrueInDevelopmentOnly(guard.Condition) == false
+                && guard.WhenTrue
+                    is IReturnOperation
+                        or IThrowOperation
+                        or IBlockOperation { Operations: [.., IReturnOperation or IThrowOperation] }
+            )
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Returns true if a node is inside <c>#if DEBUG</c>, or in the <c>#else</c> branch of <c>#if !DEBUG</c>.</summary>
+    public static bool IsUnderDebugDirective(SyntaxNode node)
+    {
+        var root = node.SyntaxTree.GetRoot();
+        if (!root.ContainsDirectives)
+        {
+            return false;
+        }
+
+        var open = new Stack<bool>();
+        for (
+            var directive = root.GetFirstDirective();
+            directive is not null && directive.SpanStart < node.SpanStart;
+            directive = directive.GetNextDirective()
+        )
+        {
+            switch (directive)
+            {
+                case IfDirectiveTriviaSyntax start:
+                    open.Push(start.BranchTaken && IsDebugCondition(start.Condition, true));
+                    break;
+                case ElifDirectiveTriviaSyntax or ElseDirectiveTriviaSyntax when open.Count > 0:
+                    open.Pop();
+                    open.Push(directive is ElseDirectiveTriviaSyntax { BranchTaken: true } @else && IsElseOfNotDebug(@else));
+                    break;
+                case EndIfDirectiveTriviaSyntax when open.Count > 0:
+                    open.Pop();
+                    break;
+            }
+        }
+
+        return open.Contains(true);
+    }
+
+    private static bool IsElseOfNotDebug(ElseDirectiveTriviaSyntax @else) =>
+        @else.GetRelatedDirectives().OfType<IfDirectiveTriviaSyntax>().FirstOrDefault() is { } start
+        && IsDebugCondition(start.Condition, false);
+
+    private static bool IsDebugCondition(ExpressionSyntax condition, bool expectedValue) =>
+        condition switch
+        {
+            IdentifierNameSyntax name => expectedValue && name.Identifier.ValueText == "DEBUG",
+            PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalNotExpression } not => IsDebugCondition(
+                not.Operand,
+                !expectedValue
+            ),
+            ParenthesizedExpressionSyntax parenthesized => IsDebugCondition(parenthesized.Expression, expectedValue),
+            _ => false,
+        };
+
+    /// <summary>Returns true in an EF Core design-time factory, design-time service or migration.</summary>
+    /// <remarks>The base type is checked too, because Roslyn treats an unresolved interface as the base class.</remarks>
+    private static bool IsDesignTime(IOperation operation) =>
+        operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() is { BaseList: not null }
+        && operation.GetEnclosingSymbol()?.ContainingType is { } type
+        && type.AllInterfaces.Append(type.BaseType)
+            .Any(t => t?.Name is "IDesignTimeDbContextFactory" or "IDesignTimeServices" or "Migration");
+}

@@ -1,0 +1,146 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>Provides the operations of methods, delegates and initializers whose source code is available.</summary>
+internal sealed class SourceOperations
+{
+    private readonly FactContext _context;
+
+    private SourceOperations(FactContext context) => _context = context;
+
+    public static SourceOperations Get(FactContext context) => context.GetOrCreate(c => new SourceOperations(c));
+
+    /// <summary>Returns the operation of a node, skipping parentheses and the null-forgiving operator.</summary>
+    /// <returns>Null if the node has no operation or its file is not part of the related compilations.</returns>
+    public IOperation? GetOperation(SyntaxNode node, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            switch (node)
+            {
+                case ParenthesizedExpressionSyntax parenthesized:
+                    node = parenthesized.Expression;
+                    break;
+                case PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression } forgiven:
+                    node = forgiven.Operand;
+                    break;
+                default:
+                    return IsAvailableTree(node.SyntaxTree)
+                        ? _context.GetSemanticModel(node.SyntaxTree).GetOperation(node, cancellationToken)
+                        : null;
+            }
+        }
+    }
+
+    /// <summary>Returns the body of a method or local function; null for metadata and abstract methods.</summary>
+    public IOperation? GetMethodBody(IMethodSymbol method, CancellationToken cancellationToken)
+    {
+        foreach (var reference in (method.ReducedFrom ?? method).OriginalDefinition.DeclaringSyntaxReferences)
+        {
+            if (
+                reference.GetSyntax(cancellationToken) is var declaration
+                && declaration
+                    is BaseMethodDeclarationSyntax
+                        or LocalFunctionStatementSyntax
+                        or AccessorDeclarationSyntax
+                        or ArrowExpressionClauseSyntax
+                && GetOperation(declaration, cancellationToken) is { } body
+            )
+            {
+                return body;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the body of the lambda or method group that a delegate refers to; null if it is not available.</summary>
+    public IOperation? GetDelegateBody(IOperation value, CancellationToken cancellationToken) =>
+        value.UnwrapConversionsAndAwaits() switch
+        {
+            IDelegateCreationOperation creation => GetDelegateBody(creation.Target, cancellationToken),
+            IAnonymousFunctionOperation function => function.Body,
+            IMethodReferenceOperation method => GetMethodBody(method.Method, cancellationToken),
+            ILocalReferenceOperation local when GetInitializer(local.Local, cancellationToken) is { } initializer =>
+                GetDelegateBody(initializer, cancellationToken),
+            _ => null,
+        };
+
+    /// <summary>Returns the initializer of a local, field or property; null if it has none in source.</summary>
+    public IOperation? GetInitializer(ISymbol symbol, CancellationToken cancellationToken)
+    {
+        foreach (var reference in symbol.DeclaringSyntaxReferences)
+        {
+            ExpressionSyntax? value = reference.GetSyntax(cancellationToken) switch
+            {
+                VariableDeclaratorSyntax variable => variable.Initializer?.Value,
+                PropertyDeclarationSyntax property => property.Initializer?.Value ?? property.ExpressionBody?.Expression,
+                _ => null,
+            };
+            if (value is not null && GetOperation(value, cancellationToken) is { } operation)
+            {
+                return operation;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the values assigned to a field or property inside its own type, excluding the initializer.</summary>
+    public IEnumerable<IOperation> GetAssignedValues(ISymbol member, CancellationToken cancellationToken)
+    {
+        foreach (var reference in member.ContainingType.DeclaringSyntaxReferences)
+        {
+            if (!IsAvailableTree(reference.SyntaxTree))
+            {
+                continue;
+            }
+
+            foreach (
+                var assignment in reference.GetSyntax(cancellationToken).DescendantNodes().OfType<AssignmentExpressionSyntax>()
+            )
+            {
+                var left = assignment.Left is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax, Name: var name }
+                    ? name
+                    : assignment.Left;
+                if (
+                    left is IdentifierNameSyntax identifier
+                    && identifier.Identifier.ValueText == member.Name
+                    && CrossCompilationSymbolComparer.Instance.Equals(
+                        _context.GetSemanticModel(reference.SyntaxTree).GetSymbolInfo(identifier, cancellationToken).Symbol,
+                        member
+                    )
+                    && GetOperation(assignment.Right, cancellationToken) is { } value
+                )
+                {
+                    yield return value;
+                }
+            }
+        }
+    }
+
+    /// <summary>
+    /// Returns the method or local function that contains an operation; null in a lambda, whose caller is unknown.
+    /// </summary>
+    public IMethodSymbol? GetEnclosingMethod(IOperation operation, CancellationToken cancellationToken)
+    {
+        for (var parent = operation.Parent; parent is not null; parent = parent.Parent)
+        {
+            switch (parent)
+            {
+                case IAnonymousFunctionOperation:
+                    return null;
+                case ILocalFunctionOperation local:
+                    return local.Symbol;
+            }
+        }
+
+        var node = operation.GetRootOperation().Syntax;
+        return _context.GetSemanticModel(node.SyntaxTree).GetDeclaredSymbol(node, cancellationToken) as IMethodSymbol;
+    }
+
+    /// <summary>Returns the values that a body returns, including the expression of an expression body or lambda.</summary>
+    public static IEnumerable<IOperation> GetReturnedValues(IOperation body) =>
+        body.GetOperationsInSameFunction().OfType<IReturnOperation>().Select(r => r.ReturnedValue).OfType<IOperation>();
+
+    private bool IsAvailableTree(SyntaxTree tree) => _context.Sources.FindContainingCompilation(tree) is not null;
+}

@@ -1,0 +1,39 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>Compares symbols across compilations. Two symbols are equal if they have the same declaration.</summary>
+/// <remarks>Roslyn wraps the symbols of a referenced project if the two projects compile against different assemblies.</remarks>
+internal sealed class CrossCompilationSymbolComparer : IEqualityComparer<ISymbol?>
+{
+    private CrossCompilationSymbolComparer() { }
+
+    public static CrossCompilationSymbolComparer Instance { get; } = new();
+
+    public bool Equals(ISymbol? x, ISymbol? y) =>
+        SymbolEqualityComparer.Default.Equals(x, y)
+        || (
+            x is { IsDefinition: true }
+            && y is { IsDefinition: true }
+            && x.Kind == y.Kind
+            && x.Name == y.Name
+            && IsSameDeclaration(x, y)
+        );
+
+    public int GetHashCode(ISymbol? obj) =>
+        obj is null
+            ? 0
+            : (StringComparer.Ordinal.GetHashCode(obj.Name) * 31)
+                + StringComparer.Ordinal.GetHashCode(GetContainingTypeName(obj));
+
+    /// <summary>Returns the name of the containing type, skipping the unnamed type of a C# 14 extension block.</summary>
+    /// <remarks>
+    /// An extension member has two symbols, one in its block and a static one in the class. Both must hash alike.
+    /// </remarks>
+    private static string GetContainingTypeName(ISymbol symbol) =>
+        (symbol.ContainingType is { Name: "" } block ? block.ContainingType : symbol.ContainingType)?.Name ?? "";
+
+    private static bool IsSameDeclaration(ISymbol x, ISymbol y)
+    {
+        var (one, other) = (x.DeclaringSyntaxReferences, y.DeclaringSyntaxReferences);
+        return one.Length > 0 && other.Length > 0 && one[0].SyntaxTree == other[0].SyntaxTree && one[0].Span == other[0].Span;
+    }
+}

@@ -1,8 +1,0 @@
-namespace SpofAnalyzers.Code;
-
-/// <summary>The facts that an extractor found, with statistics on how many calls could be bound.</summary>
-/// <param name="Facts">The extracted facts.</param>
-/// <param name="Candidates">The number of calls that were examined because of their name.</param>
-/// <param name="Bound">The number of candidates that were bound to a symbol.</param>
-/// <param name="MatchedByName">The number of unbound candidates that were recognized by their name and context.</param>
-internal sealed record Extracted<T>(IReadOnlyList<T> Facts, int Candidates, int Bound, int MatchedByName);

@@ -1,0 +1,160 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>Collects the methods that startup code calls on host builders and service collections.</summary>
+/// <remarks>
+/// The registrations of a method from another project or library are not visible. The references of its assembly limit what it
+/// can register.
+/// </remarks>
+internal sealed class HostSetupMethods
+{
+    private static readonly string[] StartupCodeIdentifiers =
+    [
+        "IServiceCollection",
+        "Services",
+        "IHostApplicationBuilder",
+        "WebApplicationBuilder",
+        "HostApplicationBuilder",
+        "IHostBuilder",
+        "IWebHostBuilder",
+        "CreateBuilder",
+        "CreateDefaultBuilder",
+        "CreateApplicationBuilder",
+    ];
+
+    private static readonly string[] SetupVerbs = ["Add", "Use", "Configure", "Register", "Setup", "With"];
+
+    /// <summary>The receiver types through which a library's setup method can register any service.</summary>
+    private static readonly string[] HostBuilderTypeNames =
+    [
+        "IServiceCollection",
+        "IHostApplicationBuilder",
+        "WebApplicationBuilder",
+        "HostApplicationBuilder",
+        "IHostBuilder",
+        "IWebHostBuilder",
+        "ConfigureHostBuilder",
+        "ConfigureWebHostBuilder",
+    ];
+
+    private readonly FactContext _context;
+    private readonly object _gate = new();
+    private IReadOnlyCollection<IMethodSymbol>? _methods;
+    private bool _hasUnboundSetupCall;
+
+    private HostSetupMethods(FactContext context) => _context = context;
+
+    public static HostSetupMethods Get(FactContext context) => context.GetOrCreate(c => new HostSetupMethods(c));
+
+    /// <summary>Returns the distinct methods that are called on a builder or service collection.</summary>
+    public IReadOnlyCollection<IMethodSymbol> GetMethods(CancellationToken cancellationToken)
+    {
+        if (Volatile.Read(ref _methods) is { } ready)
+        {
+            return ready;
+        }
+
+        // A lock is used instead of Lazy<T>, which would cache the cancellation of the first caller.
+        lock (_gate)
+        {
+            return _methods ??= FindSetupMethods(cancellationToken);
+        }
+    }
+
+    /// <summary>Returns true if a setup method of another assembly, or an unbound one, may configure a feature.</summary>
+    /// <param name="assemblyNameParts">Substrings of the names of the assemblies that provide the feature.</param>
+    /// <param name="identifiers">The identifiers that a source project would use to configure the feature.</param>
+    /// <param name="cancellationToken">Cancels the search.</param>
+    public bool MayConfigureElsewhere(
+        IReadOnlyList<string> assemblyNameParts,
+        IReadOnlyList<string> identifiers,
+        CancellationToken cancellationToken
+    )
+    {
+        var seen = new HashSet<IAssemblySymbol>(SymbolEqualityComparer.Default) { _context.Compilation.Assembly };
+        var pending = new Queue<IAssemblySymbol>(
+            GetMethods(cancellationToken).Select(m => m.ContainingAssembly).Where(a => a is not null)
+        );
+        while (pending.Count > 0)
+        {
+            var assembly = pending.Dequeue();
+            // The feature's own library is skipped, because direct calls to it are recognized by their method names.
+            if (!seen.Add(assembly) || IsFrameworkAssembly(assembly.Name) || IsFeatureAssembly(assembly.Name))
+            {
+                continue;
+            }
+
+            var source = (_context.Compilation.GetMetadataReference(assembly) as CompilationReference)?.Compilation;
+            var referenced = assembly.Modules.SelectMany(m => m.ReferencedAssemblySymbols);
+            if (
+                source is null
+                    ? assembly.Modules.SelectMany(m => m.ReferencedAssemblies).Any(r => IsFeatureAssembly(r.Name))
+                    : source.SyntaxTrees.Any(t => identifiers.Any(FileWordFilter.Get(t, cancellationToken).MayMention))
+            )
+            {
+                return true;
+            }
+
+            // A source project references every library that it could use, so only its project references are searched.
+            foreach (
+                var next in referenced.Where(r =>
+                    source is null || _context.Compilation.GetMetadataReference(r) is CompilationReference
+                )
+            )
+            {
+                pending.Enqueue(next);
+            }
+        }
+
+        return _hasUnboundSetupCall;
+
+        bool IsFeatureAssembly(string name) => assemblyNameParts.Any(l => name.IndexOf(l, StringComparison.Ordinal) >= 0);
+    }
+
+    private static bool IsFrameworkAssembly(string assembly) =>
+        assembly.StartsWith("System", StringComparison.Ordinal)
+        || assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
+        || assembly is "mscorlib" or "netstandard";
+
+    private IReadOnlyCollection<IMethodSymbol> FindSetupMethods(CancellationToken cancellationToken)
+    {
+        var methods = new HashSet<IMethodSymbol>(SymbolEqualityComparer.Default);
+        foreach (var tree in _context.Compilation.SyntaxTrees)
+        {
+            var summary = FileWordFilter.Get(tree, cancellationToken);
+            if (!StartupCodeIdentifiers.Any(summary.MayMention))
+            {
+                continue;
+            }
+
+            var names = SyntaxNameIndex.Get(tree, cancellationToken);
+            foreach (
+                var call in names
+                    .CallNames.Where(n => n != "Add" && MethodNameVerbs.StartsWithWord(n, SetupVerbs))
+                    .SelectMany(names.GetCalls)
+            )
+            {
+                switch (_context.GetSemanticModel(tree).GetOperation(call, cancellationToken))
+                {
+                    case IInvocationOperation { TargetMethod: var method } when IsBuilderMethod(method):
+                        methods.Add((method.ReducedFrom ?? method).OriginalDefinition);
+                        break;
+                    case IInvalidOperation invalid when !_hasUnboundSetupCall && !DevelopmentOnlyCode.IsDevelopmentOnly(invalid):
+                        _hasUnboundSetupCall =
+                            UnboundCalls.GetReceiverTypeOfUnknownCall(call, _context.GetSemanticModel(tree), cancellationToken)
+                                is { Name: var receiver }
+                            && HostBuilderTypeNames.Contains(receiver);
+                        break;
+                }
+            }
+        }
+
+        return methods;
+    }
+
+    private static bool IsBuilderMethod(IMethodSymbol method)
+    {
+        var type = (method.GetReceiverParameter() ?? (method.IsStatic ? method.Parameters.FirstOrDefault() : null))?.Type
+            ?? method.ContainingType;
+        return type is { Name: var name } && (name.EndsWith("Builder", StringComparison.Ordinal) || name == "IServiceCollection");
+    }
+}

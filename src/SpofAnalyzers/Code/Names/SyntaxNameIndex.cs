@@ -1,0 +1,177 @@
+using System.Runtime.CompilerServices;
+
+namespace SpofAnalyzers.Code;
+
+/// <summary>
+/// Indexes the calls, object creations and assignments of one file by name, so they can be found without binding.
+/// </summary>
+/// <remarks>The index is cached per syntax tree.</remarks>
+internal sealed class SyntaxNameIndex
+{
+    private static readonly ConditionalWeakTable<SyntaxTree, SyntaxNameIndex> Cache = new();
+
+    private readonly Dictionary<string, List<InvocationExpressionSyntax>> _calls = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<BaseObjectCreationExpressionSyntax>> _creations = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<AssignmentExpressionSyntax>> _assignments = new(StringComparer.Ordinal);
+
+    private SyntaxNameIndex(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        Dictionary<string, string>? aliases = null;
+        Nodes = [.. tree.GetRoot(cancellationToken).DescendantNodes()];
+        foreach (var node in Nodes)
+        {
+            switch (node)
+            {
+                case UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias, Name: { } target }
+                    when GetSimpleName(target) is { } name:
+                    (aliases ??= new(StringComparer.Ordinal))[alias] = name;
+                    break;
+                case InvocationExpressionSyntax call when GetSimpleName(call) is { } name:
+                    _calls.GetOrAddNew(name).Add(call);
+                    break;
+                case GenericNameSyntax method when GetInvocation(method) is not null:
+                    GenericCalls.Add(method);
+                    break;
+                case ObjectCreationExpressionSyntax creation when GetSimpleName(creation.Type) is { } type:
+                    _creations.GetOrAddNew(ResolveAlias(type)).Add(creation);
+                    break;
+                case AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } assignment
+                    when GetSimpleName(assignment) is { } member:
+                    _assignments.GetOrAddNew(member).Add(assignment);
+                    break;
+                case ImplicitObjectCreationExpressionSyntax creation:
+                    _creations
+                        .GetOrAddNew(
+                            ResolveAlias((GetCreatedTypeSyntax(creation) is { } declared ? GetSimpleName(declared) : null) ?? "")
+                        )
+                        .Add(creation);
+                    break;
+            }
+        }
+
+        string ResolveAlias(string type) => aliases is not null && aliases.TryGetValue(type, out var name) ? name : type;
+    }
+
+    public static SyntaxNameIndex Get(SyntaxTree tree, CancellationToken cancellationToken) =>
+        Cache.TryGetValue(tree, out var names) ? names : AddToCache(tree, new(tree, cancellationToken));
+
+    private static SyntaxNameIndex AddToCache(SyntaxTree tree, SyntaxNameIndex names) => Cache.GetValue(tree, _ => names);
+
+    /// <summary>
+    /// All nodes below the root, in pre-order. Iterating this array is much faster than walking the tree again.
+    /// </summary>
+    public SyntaxNode[] Nodes { get; }
+
+    /// <summary>The method names of the calls that have explicit type arguments.</summary>
+    public List<GenericNameSyntax> GenericCalls { get; } = [];
+
+    /// <summary>The names of all methods that the file calls.</summary>
+    public IEnumerable<string> CallNames => _calls.Keys;
+
+    /// <summary>The calls of the file, grouped by method name.</summary>
+    public Dictionary<string, List<InvocationExpressionSyntax>> CallsByName => _calls;
+
+    /// <summary>All method calls, in source order.</summary>
+    public IEnumerable<InvocationExpressionSyntax> AllCalls =>
+        _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
+
+    public IReadOnlyList<InvocationExpressionSyntax> GetCalls(string name) => GetOrEmpty(_calls, name);
+
+    /// <summary>Returns the creations of a type by its simple name, including those through a using alias.</summary>
+    /// <remarks>A target-typed <c>new()</c> is indexed under its declared type, or under "" if that is not written.</remarks>
+    public IReadOnlyList<BaseObjectCreationExpressionSyntax> GetObjectCreations(string name) => GetOrEmpty(_creations, name);
+
+    /// <summary>Returns the assignments to members with the specified name, including those in object initializers.</summary>
+    public IReadOnlyList<AssignmentExpressionSyntax> GetAssignments(string name) => GetOrEmpty(_assignments, name);
+
+    /// <summary>Returns the nodes for a name. Most lookups find nothing, and <c>[]</c> would allocate a list each time.</summary>
+    private static IReadOnlyList<T> GetOrEmpty<T>(Dictionary<string, List<T>> nodes, string name) =>
+        nodes.TryGetValue(name, out var found) ? found : Array.Empty<T>();
+
+    /// <summary>Returns the index of the first of <see cref="Nodes"/> that starts at or after a text position.</summary>
+    public int FindFirstNodeIndex(int position)
+    {
+        var (low, high) = (0, Nodes.Length);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = Nodes[middle].FullSpan.Start < position ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    /// <summary>Returns the range of a node's descendants in <see cref="Nodes"/>. The end is exclusive.</summary>
+    public (int Start, int End) GetDescendantRange(SyntaxNode node) =>
+        (
+            node.Parent is null ? 0 : Array.IndexOf(Nodes, node, FindFirstNodeIndex(node.FullSpan.Start)) + 1,
+            FindFirstNodeIndex(node.FullSpan.End)
+        );
+
+    /// <summary>Returns the simple name of the called method, or null if the call target is not a name.</summary>
+    public static string? GetSimpleName(InvocationExpressionSyntax call) =>
+        call.Expression switch
+        {
+            MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
+            SimpleNameSyntax name => name.Identifier.ValueText,
+            MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
+            _ => null,
+        };
+
+    /// <summary>Returns the member access that ends in a name (<c>a.Name</c>, <c>?.Name</c>), or else the name itself.</summary>
+    public static ExpressionSyntax GetMemberAccessOrSelf(SimpleNameSyntax name) =>
+        name.Parent switch
+        {
+            MemberAccessExpressionSyntax access when access.Name == name => access,
+            MemberBindingExpressionSyntax binding => binding,
+            _ => name,
+        };
+
+    /// <summary>Returns the invocation that calls a name; null if the name is used in another way.</summary>
+    public static InvocationExpressionSyntax? GetInvocation(SimpleNameSyntax name) =>
+        GetMemberAccessOrSelf(name) is var method
+        && method.Parent is InvocationExpressionSyntax invocation
+        && invocation.Expression == method
+            ? invocation
+            : null;
+
+    /// <summary>Returns the simple name of a type, without type arguments and <c>?</c>.</summary>
+    public static string? GetSimpleName(TypeSyntax type) =>
+        type switch
+        {
+            SimpleNameSyntax simple => simple.Identifier.ValueText,
+            QualifiedNameSyntax qualified => qualified.Right.Identifier.ValueText,
+            AliasQualifiedNameSyntax alias => alias.Name.Identifier.ValueText,
+            NullableTypeSyntax nullable => GetSimpleName(nullable.ElementType),
+            _ => null,
+        };
+
+    /// <summary>Returns the name of the assigned member or variable.</summary>
+    private static string? GetSimpleName(AssignmentExpressionSyntax assignment) =>
+        assignment.Left switch
+        {
+            MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
+            MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
+            IdentifierNameSyntax name => name.Identifier.ValueText,
+            _ => null,
+        };
+
+    /// <summary>
+    /// Returns the type syntax of a creation or, for <c>T x = new(…)</c>, of its declaration; null if there is none.
+    /// </summary>
+    public static TypeSyntax? GetCreatedTypeSyntax(BaseObjectCreationExpressionSyntax creation) =>
+        creation switch
+        {
+            ObjectCreationExpressionSyntax { Type: var type } => type,
+            {
+                Parent: EqualsValueClauseSyntax
+                {
+                    Parent: VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax declaration }
+                }
+            } => declaration.Type,
+            { Parent: EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
+            { Parent: ArrowExpressionClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
+            { Parent: ArrowExpressionClauseSyntax { Parent: MethodDeclarationSyntax method } } => method.ReturnType,
+            _ => null,
+        };
+}

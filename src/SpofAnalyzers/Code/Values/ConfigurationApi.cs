@@ -1,0 +1,27 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>Recognizes the types of Microsoft.Extensions.Configuration and combines configuration keys.</summary>
+internal static class ConfigurationApi
+{
+    /// <summary>The simple names of the interfaces that represent the whole configuration.</summary>
+    public static string[] RootInterfaceNames { get; } = ["IConfiguration", "IConfigurationRoot", "IConfigurationManager"];
+
+    public static bool IsConfiguration(ITypeSymbol? type) =>
+        type is not null && (IsConfigurationInterface(type) || type.AllInterfaces.Any(IsConfigurationInterface));
+
+    public static bool IsSection(ITypeSymbol? type) => type?.Name is "IConfigurationSection" or "ConfigurationSection";
+
+    public static string CombineKeys(string section, string? key)
+    {
+        if (string.IsNullOrEmpty(key))
+        {
+            return section;
+        }
+
+        return section.Length == 0 ? key! : section + ":" + key;
+    }
+
+    private static bool IsConfigurationInterface(ITypeSymbol type) =>
+        (type.Name == "IConfigurationSection" || RootInterfaceNames.Contains(type.Name))
+        && type.ContainingNamespace is { Name: "Configuration", ContainingNamespace: { Name: "Extensions" } };
+}

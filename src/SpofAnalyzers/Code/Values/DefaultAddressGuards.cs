@@ -1,0 +1,85 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>Detects default addresses, which code sets only if no address is configured yet.</summary>
+internal static class DefaultAddressGuards
+{
+    /// <summary>
+    /// Returns true for <c>if (http.BaseAddress is null) http.BaseAddress = …</c>, for
+    /// <c>if (!options.IsConfigured) options.UseSqlServer(…)</c>, and for the same checks written as an early return.
+    /// </summary>
+    /// <param name="operation">The assignment or call that sets the address.</param>
+    public static bool RunsOnlyIfUnset(IOperation operation)
+    {
+        var member = (operation as ISimpleAssignmentOperation)?.Target is IMemberReferenceOperation target ? target.Member : null;
+        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        {
+            if (at is IAnonymousFunctionOperation or ILocalFunctionOperation)
+            {
+                return false;
+            }
+
+            if (
+                at is IConditionalOperation conditional
+                && below != conditional.Condition
+                && ClassifyUnsetCheck(conditional.Condition, member) is { } isUnset
+                && isUnset == (below == conditional.WhenTrue)
+            )
+            {
+                return true;
+            }
+
+            if (
+                at is IBlockOperation block
+                && block.Operations.TakeWhile(o => o != below).Any(o => IsEarlyReturnIfSet(o, member))
+            )
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static bool IsEarlyReturnIfSet(IOperation statement, ISymbol? member) =>
+        statement is IConditionalOperation { WhenFalse: null } guard
+        && ClassifyUnsetCheck(guard.Condition, member) == false
+        && guard.WhenTrue is IReturnOperation or IBlockOperation { Operations: [.., IReturnOperation] };
+
+    /// <summary>
+    /// Returns true if a condition holds only when the member is unset, false if it fails only then, else null.
+    /// </summary>
+    private static bool? ClassifyUnsetCheck(IOperation condition, ISymbol? member) =>
+        condition switch
+        {
+            IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not => !ClassifyUnsetCheck(not.Operand, member),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and => ClassifyUnsetCheck(
+                and.LeftOperand,
+                member
+            ) == true
+            || ClassifyUnsetCheck(and.RightOperand, member) == true
+                ? true
+                : null,
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } compared => (
+                IsReferenceTo(compared.LeftOperand, member) && IsNull(compared.RightOperand)
+            ) || (IsReferenceTo(compared.RightOperand, member) && IsNull(compared.LeftOperand))
+                ? compared.OperatorKind == BinaryOperatorKind.Equals
+                : null,
+            IIsPatternOperation { Pattern: IConstantPatternOperation { Value: var value } } matched
+                when IsReferenceTo(matched.Value, member) && IsNull(value) => true,
+            IIsPatternOperation
+            {
+                Pattern: INegatedPatternOperation { Pattern: IConstantPatternOperation { Value: var value } }
+            } matched when IsReferenceTo(matched.Value, member) && IsNull(value) => false,
+            IPropertyReferenceOperation { Property: { Name: "IsConfigured", ContainingType.Name: "DbContextOptionsBuilder" } } =>
+                false,
+            _ => null,
+        };
+
+    private static bool IsReferenceTo(IOperation operation, ISymbol? member) =>
+        member is not null
+        && operation.UnwrapConversionsAndAwaits() is IMemberReferenceOperation reference
+        && SymbolEqualityComparer.Default.Equals(reference.Member, member);
+
+    private static bool IsNull(IOperation operation) =>
+        operation.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: null };
+}

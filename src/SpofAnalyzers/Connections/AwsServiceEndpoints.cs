@@ -1,0 +1,112 @@
+namespace SpofAnalyzers.Connections;
+
+/// <summary>Derives the host of an AWS service from its name and region, as the AWS SDK does.</summary>
+internal static class AwsServiceEndpoints
+{
+    /// <summary>The reason that is reported for a client whose service is known but whose region is not.</summary>
+    private const string UnknownRegionReason = "the region is set outside the code";
+
+    /// <summary>
+    /// Returns the host of a service in a region such as <c>eu-west-1</c> or <c>EUWest1</c>; null if either is unknown.
+    /// </summary>
+    public static string? GetRegionalHost(Server server, string region)
+    {
+        if (server.AwsEndpointPrefix is not { } service || NormalizeRegionName(region) is not { } name)
+        {
+            return null;
+        }
+
+        return $"{service}.{name}.amazonaws.com{(name.StartsWith("cn-", StringComparison.Ordinal) ? ".cn" : "")}";
+    }
+
+    /// <summary>Creates the address of a service whose region is unknown.</summary>
+    /// <remarks>
+    /// It is overridden by <c>AWS_ENDPOINT_URL</c> or, for a client from dependency injection, by <c>AWS:ServiceURL</c>.
+    /// </remarks>
+    public static AddressFact CreateAddressWithUnknownRegion(ClientApi api, Location location)
+    {
+        var isFromDependencyInjection = api.TypeArgument is not null;
+        var (source, key) = isFromDependencyInjection
+            ? (AddressSource.ConfigurationKey, "AWS:ServiceURL")
+            : (AddressSource.EnvironmentVariable, "AWS_ENDPOINT_URL");
+        return new()
+        {
+            Source = source,
+            Key = key,
+            Text = api.Server.AwsEndpointPrefix + ".amazonaws.com",
+            UnknownReason = UnknownRegionReason,
+            Location = location,
+        };
+    }
+
+    /// <summary>Resolves the address of a client whose package is missing, from the region or URL in its syntax.</summary>
+    /// <param name="creation">The creation or registration of the client.</param>
+    /// <param name="api">The model of the client's API.</param>
+    /// <param name="resolve">Resolves an address expression.</param>
+    public static AddressFact ResolveAddressFromSyntax(
+        ExpressionSyntax creation,
+        ClientApi api,
+        Func<ExpressionSyntax, AddressFact> resolve
+    )
+    {
+        if (SyntacticAssignments.FindAssignedValue((SyntaxNode)creation, "ServiceURL") is { } address)
+        {
+            return resolve(address);
+        }
+
+        foreach (var member in creation.DescendantNodes().OfType<MemberAccessExpressionSyntax>())
+        {
+            if (
+                member.Expression is SimpleNameSyntax { Identifier.ValueText: "RegionEndpoint" }
+                && GetRegionalHost(api.Server, member.Name.Identifier.ValueText) is { } host
+            )
+            {
+                return new()
+                {
+                    Source = AddressSource.Literal,
+                    Text = host,
+                    Location = member.GetLocation(),
+                };
+            }
+        }
+
+        var hasExternalOptions = creation
+            .DescendantNodes()
+            .OfType<ArgumentSyntax>()
+            .Any(a => a.Expression is IdentifierNameSyntax { Identifier.ValueText: var name } && IsOptionsName(name));
+        return hasExternalOptions
+            ? CreateAddressForExternalOptions(creation.GetLocation())
+            : CreateAddressWithUnknownRegion(api, creation.GetLocation());
+    }
+
+    /// <summary>Creates the unknown address of a client whose options are created elsewhere and may specify any host.</summary>
+    public static AddressFact CreateAddressForExternalOptions(Location location) =>
+        AddressFact.CreateUnknown("the client options are created elsewhere", location);
+
+    /// <summary>
+    /// Returns true for the name of an options type or variable. Unlike credentials, options may specify a host.
+    /// </summary>
+    public static bool IsOptionsName(string name) =>
+        name.EndsWith("config", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith("options", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith("settings", StringComparison.OrdinalIgnoreCase);
+
+    private static string? NormalizeRegionName(string region)
+    {
+        if (region.IndexOf('-') > 0)
+        {
+            return region.ToLowerInvariant();
+        }
+
+        var isRegionFieldName =
+            region.Length > 4
+            && char.IsUpper(region[0])
+            && char.IsUpper(region[1])
+            && char.IsUpper(region[2])
+            && char.IsDigit(region[region.Length - 1]);
+        var direction = isRegionFieldName ? region.Substring(2, region.Length - 3) : "";
+        return isRegionFieldName && direction.Skip(1).All(char.IsLower)
+            ? $"{region.Substring(0, 2)}-{direction}-{region[region.Length - 1]}".ToLowerInvariant()
+            : null;
+    }
+}

@@ -1,0 +1,252 @@
+namespace SpofAnalyzers.Connections;
+
+/// <summary>Resolves the address of a <see cref="LibraryModels"/> client by tracing its arguments and settings.</summary>
+internal sealed class ClientAddressResolver(ClientApi api, FactContext context, CancellationToken cancellationToken)
+{
+    private readonly FlowWalk _walk = new();
+
+    /// <summary>
+    /// Returns the address from the client's own properties, or else from its arguments. Returns null if neither has one.
+    /// </summary>
+    public AddressFact? ResolveClientAddress(IOperation client, IReadOnlyCollection<IArgumentOperation> arguments) =>
+        ResolveFromSettings(client, isClientItself: true)
+        ?? ResolveFromArguments(arguments)
+        ?? arguments
+            .Select(a =>
+                ObjectPropertyValues.GetLambda(a.Value) is { Symbol.Parameters: [.., { Type.Name: var options }] } lambda
+                    ? ResolveFromSettings(ObjectPropertyValues.FromLambdaParameter(lambda, options))
+                        ?? ResolveFromBindCall(lambda)
+                    : null
+            )
+            .FirstOrDefault(a => a is not null);
+
+    /// <summary>Returns true if creating an instance of the settings type counts as a separate connection.</summary>
+    public static bool IsConnectionSettingsType(ITypeSymbol type, LibraryModels models) =>
+        type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] }
+        && models.FindConnectionApi(constructor) is not null;
+
+    private AddressFact? ResolveFromArguments(IReadOnlyCollection<IArgumentOperation> arguments)
+    {
+        foreach (var parameterName in api.Address.Parameters)
+        {
+            if (
+                arguments.FirstOrDefault(a => a.Parameter?.Name == parameterName) is { } argument
+                && ResolveValue(argument.Value) is { } address
+            )
+            {
+                return address;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Resolves the address from a string, URI, host list, configuration section, region, or an object that holds one of these.
+    /// </summary>
+    private AddressFact? ResolveValue(IOperation value) =>
+        _walk.Follow(
+            () => ResolveUnwrappedValue(value.UnwrapConversionsAndAwaits()),
+            AddressFact.CreateUnknown("the value passes through too many assignments to trace", value.Syntax.GetLocation())
+        );
+
+    private AddressFact? ResolveUnwrappedValue(IOperation core)
+    {
+        if (CollectionLiterals.IsStringOrAddressType(core.Type))
+        {
+            return ValueFlow.ResolveAddress(core, context, cancellationToken);
+        }
+
+        if (ConfigurationApi.IsConfiguration(core.Type))
+        {
+            return ValueFlow.GetSection(core, context, cancellationToken) is { Length: > 0 } section
+                ? new()
+                {
+                    Source = AddressSource.ConfigurationKey,
+                    Key = section,
+                    Location = core.Syntax.GetLocation(),
+                }
+                : null;
+        }
+
+        if (core.Type?.Name == "RegionEndpoint")
+        {
+            if (
+                CloudRegion.Resolve(core, context, cancellationToken) is not { } region
+                || AwsServiceEndpoints.GetRegionalHost(api.Server, region.Name) is not { } host
+            )
+            {
+                return null;
+            }
+
+            return new()
+            {
+                Source = AddressSource.Literal,
+                Text = host,
+                Location = region.Location,
+            };
+        }
+
+        if (ObjectPropertyValues.GetLambda(core) is { } lambda)
+        {
+            return lambda
+                .Body.Descendants()
+                .OfType<IReturnOperation>()
+                .Select(r => r.ReturnedValue is { } returned ? ResolveValue(returned) : null)
+                .FirstOrDefault(a => a is not null);
+        }
+
+        return ResolveFromHostList(core) ?? ResolveFromObject(core);
+    }
+
+    private AddressFact? ResolveFromObject(IOperation value)
+    {
+        if (
+            value is IFieldReferenceOperation or IPropertyReferenceOperation
+            && MemberWrites
+                .Get(context)
+                .GetSingleValue(((IMemberReferenceOperation)value).Member.OriginalDefinition, cancellationToken)
+                is { } written
+        )
+        {
+            return ResolveValue(written);
+        }
+
+        var origin = ObjectPropertyValues.FromExpression(value).Origin;
+        return ResolveFromSettings(value, isClientItself: false)
+            ?? origin switch
+            {
+                IObjectCreationOperation creation => ResolveFromArguments(creation.Arguments),
+                IInvocationOperation { Instance: null } factory => ResolveFromArguments(factory.Arguments),
+                _ => null,
+            }
+            ?? ResolveFromBoundOptions(value);
+    }
+
+    /// <summary>
+    /// Resolves the address from the object's address properties. Returns null if there is none, or if the object is an argument
+    /// that counts as a separate connection.
+    /// </summary>
+    private AddressFact? ResolveFromSettings(IOperation value, bool isClientItself)
+    {
+        var settings = ObjectPropertyValues.FromExpression(value);
+        if (
+            !isClientItself
+            && settings.Origin is IObjectCreationOperation { Type: { } type }
+            && IsConnectionSettingsType(type, context.Options.Models)
+        )
+        {
+            return null;
+        }
+
+        return ResolveFromSettings(settings);
+    }
+
+    private AddressFact? ResolveFromSettings(ObjectPropertyValues settings)
+    {
+        var entries = api.Address.Keys.Select(key => FindDictionaryValue(settings.Origin, key));
+        var properties = api.Address.Properties.Select(name => settings[name] ?? FindWithExpressionValue(settings.Origin, name));
+        return entries
+            .Concat(properties)
+            .OfType<IOperation>()
+            .Select(ResolveValue)
+            .FirstOrDefault(address => address is not null);
+    }
+
+    /// <summary>Resolves the address from a property of an options class that is bound to a configuration section.</summary>
+    private AddressFact? ResolveFromBoundOptions(IOperation value)
+    {
+        foreach (var property in api.Address.Properties)
+        {
+            if (ValueFlow.ResolveOption(value, property, context, cancellationToken) is { } address)
+            {
+                return address;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Returns the configuration key from which <c>section.Bind(options)</c> reads the address. Prefers a key that a
+    /// configuration file sets, and falls back to the key of the last address property, which is the most common one.
+    /// </summary>
+    private AddressFact? ResolveFromBindCall(IAnonymousFunctionOperation setup)
+    {
+        var keys = (
+            from call in setup.Descendants().OfType<IInvocationOperation>()
+            where
+                call.TargetMethod.Name == "Bind"
+                && call.Arguments.FindArgument("instance")?.UnwrapConversionsAndAwaits() is IParameterReferenceOperation
+            let section = new[]
+            {
+                ValueFlow.GetSection(call.Arguments[0].Value.UnwrapConversionsAndAwaits(), context, cancellationToken),
+                call.Arguments.FindArgument("key") is { } key ? ValueFlow.GetText(key, context, cancellationToken) : "",
+            }
+            where !section.Contains(null)
+            from property in api.Address.Properties
+            select string.Join(":", section.Where(s => s != "").Append(property))
+        ).ToList();
+        if ((keys.Find(k => context.Configuration.GetValues(k).Any()) ?? keys.LastOrDefault()) is not { } addressKey)
+        {
+            return null;
+        }
+
+        return new()
+        {
+            Source = AddressSource.ConfigurationKey,
+            Key = addressKey,
+            Location = setup.Syntax.GetLocation(),
+        };
+    }
+
+    /// <summary>Resolves the address from a collection of the library's host objects.</summary>
+    private AddressFact? ResolveFromHostList(IOperation value)
+    {
+        var facts = CollectionLiterals
+            .GetElements(ObjectPropertyValues.FromExpression(value).Origin ?? value)
+            ?.Select(e => ResolveValue(e))
+            .ToList();
+        if (facts is null or { Count: 0 })
+        {
+            return null;
+        }
+
+        if (facts.TrueForAll(f => f is { Text: not null, Key: null }))
+        {
+            return facts[0]! with { Text = string.Join(",", facts.Select(f => f!.Text)) };
+        }
+
+        return facts.Find(f => f?.Key is not null) ?? facts[0];
+    }
+
+    /// <summary>Returns the value assigned to the property in <c>settings with { Property = … }</c>, or null.</summary>
+    private static IOperation? FindWithExpressionValue(IOperation? origin, string property) =>
+        (origin as IWithOperation)
+            ?.Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
+            .FirstOrDefault(a => a.Target is IPropertyReferenceOperation target && target.Property.Name == property)
+            ?.Value;
+
+    /// <summary>Returns the value of the key in a dictionary initializer, or null.</summary>
+    private static IOperation? FindDictionaryValue(IOperation? origin, string key)
+    {
+        foreach (var entry in (origin as IObjectCreationOperation)?.Initializer?.Initializers.AsEnumerable() ?? [])
+        {
+            var (name, value) = entry switch
+            {
+                ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [var index] } } assignment => (
+                    index.Value,
+                    assignment.Value
+                ),
+                IInvocationOperation { Arguments: [var first, var second] } => (first.Value, second.Value),
+                _ => default,
+            };
+            if (name?.ConstantValue is { HasValue: true, Value: string text } && text == key)
+            {
+                return value;
+            }
+        }
+
+        return null;
+    }
+}

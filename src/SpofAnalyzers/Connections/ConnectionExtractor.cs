@@ -1,0 +1,365 @@
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Connections;
+
+/// <summary>
+/// Finds connections to databases, caches and brokers. One operation yields at most one fact, in the analyzers and in the tool.
+/// </summary>
+internal static class ConnectionExtractor
+{
+    public static FactExtractionResult<ConnectionFact> Extract(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    )
+    {
+        var facts = new List<ConnectionFact>();
+        var paths = new SetupPaths(context, cancellationToken);
+        var candidates = 0;
+        var bound = 0;
+        var matched = 0;
+        var uses = new ConnectionUsageAnalysis(context, trees, cancellationToken);
+        var byName = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken) is { } match
+            ? new UnboundConnectionMatcher(match, uses, context, cancellationToken)
+            : null;
+        foreach (var node in trees.SelectMany(t => FindCandidates(t, context.Options.Models, cancellationToken)))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var operation = context.GetSemanticModel(node.SyntaxTree).GetOperation(node, cancellationToken);
+            var isBound = operation is IInvocationOperation or IObjectCreationOperation;
+            var made = isBound ? FindConnection(operation!, context, cancellationToken) : null;
+            var isTakenOver = made is not null && paths.BelongsToCallingProjects(node);
+            ConnectionFact? fact = null;
+            if (!isBound)
+            {
+                fact = byName?.TryCreateFact(node);
+            }
+            else if (made is not null && !isTakenOver)
+            {
+                fact = CreateFact(made, null, uses, context, cancellationToken);
+            }
+            if (fact is not null)
+            {
+                facts.AddRange(made is null ? [fact] : SplitByCallerAddress(made, fact, uses, context, cancellationToken));
+            }
+
+            // A target-typed "new(…)" was not selected by name, so it counts as a candidate only if it is a connection.
+            if (fact is not null || isTakenOver || node is not ImplicitObjectCreationExpressionSyntax)
+            {
+                candidates++;
+                bound += isBound ? 1 : 0;
+                matched += !isBound && (fact is not null || byName?.IsRecognized(node) == true) ? 1 : 0;
+            }
+        }
+
+        foreach (
+            var (node, path) in paths.FindInReferencedProjects(tree =>
+                FindCandidates(tree, context.Options.Models, cancellationToken)
+            )
+        )
+        {
+            var through = context.WithArguments(path.Arguments);
+            if (
+                SourceOperations.Get(context).GetOperation(node, cancellationToken) is { } operation
+                && FindConnection(operation, through, cancellationToken) is { } made
+                && !paths.BelongsToCallingProjects(path.Call.Syntax)
+            )
+            {
+                facts.Add(CreateFact(made, path, uses, through, cancellationToken));
+            }
+        }
+
+        return new FactExtractionResult<ConnectionFact>(facts, candidates, bound, matched);
+    }
+
+    /// <summary>
+    /// Returns one connection for each address that callers pass to the enclosing method, or the original connection if no caller
+    /// passes a known address.
+    /// </summary>
+    private static IReadOnlyList<ConnectionFact> SplitByCallerAddress(
+        ConnectionCreation made,
+        ConnectionFact fact,
+        ConnectionUsageAnalysis uses,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (made.Address.ParameterWithMultipleValues is not { ContainingSymbol: IMethodSymbol method })
+        {
+            return [fact];
+        }
+
+        var calls = Callers.Get(context).FindAll(method, cancellationToken) ?? [];
+        var known = calls
+            .Select(c => context.WithArguments(context.Arguments.WithCall(c)))
+            .Select(through =>
+                FindConnection(made.Operation, through, cancellationToken) is { Address.Source: not AddressSource.Unknown } again
+                    ? CreateFact(again, null, uses, through, cancellationToken)
+                    : null
+            )
+            .OfType<ConnectionFact>()
+            .GroupBy(f => (f.Address.Key, f.Address.Text))
+            .Select(g => g.First())
+            .ToList();
+        return known.Count == 0 ? [fact] : known;
+    }
+
+    /// <summary>Returns the calls and object creations whose names suggest a connection, in source order.</summary>
+    private static IEnumerable<SyntaxNode> FindCandidates(
+        SyntaxTree tree,
+        LibraryModels models,
+        CancellationToken cancellationToken
+    )
+    {
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
+        return models
+            .ConnectingMethods.SelectMany(n => names.GetCalls(n))
+            .Where(c => CanCreateConnection(c, models, cancellationToken))
+            .Cast<SyntaxNode>()
+            .Concat(models.ConnectingTypes.SelectMany(n => names.GetObjectCreations(n)))
+            .Concat(names.GetObjectCreations("").Where(c => CanCreateConnection(c, models)))
+            .OrderBy(n => n.SpanStart);
+    }
+
+    /// <summary>
+    /// Returns true if the call may create a connection. A static method with a common name (<c>Create</c>, <c>Connect</c>)
+    /// counts only if it is called on its declaring type or may be imported with <c>using static</c>.
+    /// </summary>
+    private static bool CanCreateConnection(
+        InvocationExpressionSyntax call,
+        LibraryModels models,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var api in models.GetMethodModels(SyntaxNameIndex.GetSimpleName(call)!))
+        {
+            var isMeant =
+                api.Form != ApiMemberKind.StaticMethod
+                || call.Expression switch
+                {
+                    MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name } => name.Identifier.ValueText
+                        == api.ReceiverTypeNames[0],
+                    MemberAccessExpressionSyntax { Expression: MemberAccessExpressionSyntax member } => member
+                        .Name
+                        .Identifier
+                        .ValueText == api.ReceiverTypeNames[0],
+                    SimpleNameSyntax => FileWordFilter
+                        .Get(call.SyntaxTree, cancellationToken)
+                        .MayMention(api.ReceiverTypeNames[0]),
+                    _ => false,
+                };
+            if (api.CreatesConnection && isMeant)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>
+    /// Returns true if a target-typed <c>new(…)</c> is worth binding: it has one or two arguments or sets an address property.
+    /// </summary>
+    private static bool CanCreateConnection(BaseObjectCreationExpressionSyntax creation, LibraryModels models) =>
+        creation.ArgumentList?.Arguments.Count is 1 or 2
+        || creation
+            .Initializer?.Expressions.OfType<AssignmentExpressionSyntax>()
+            .Any(a => a.Left is IdentifierNameSyntax property && models.AddressProperties.Contains(property.Identifier.ValueText))
+            == true;
+
+    /// <summary>
+    /// Returns the connection that a call or object creation creates, or null. Other code is not analyzed, so the fact assumes
+    /// the request phase and leaves usage, failure handling and limits unknown.
+    /// </summary>
+    public static ConnectionFact? TryCreateFact(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        FindConnection(operation, context, cancellationToken) is { } made
+            ? CreateFact(made, null, null, context, cancellationToken)
+            : null;
+
+    private static ConnectionCreation? FindConnection(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var (method, arguments) = operation switch
+        {
+            IInvocationOperation call => (call.TargetMethod, call.Arguments),
+            IObjectCreationOperation { Constructor: { } constructor } creation => (constructor, creation.Arguments),
+            _ => default,
+        };
+        if (method is null || context.Options.Models.FindConnectionApi(method) is not { } api)
+        {
+            return null;
+        }
+
+        return api.Address.Form switch
+        {
+            AddressKind.ConnectionName or AddressKind.ServiceName => FindConnectionFromName(
+                (IInvocationOperation)operation,
+                api,
+                context,
+                cancellationToken
+            ),
+            AddressKind.RedisConfiguration => RedisConnections.FindConnection(
+                (IInvocationOperation)operation,
+                api,
+                context,
+                cancellationToken
+            ),
+            AddressKind.RabbitMqFactory => RabbitMqConnections.CreateConnection(
+                (IObjectCreationOperation)operation,
+                api,
+                context,
+                cancellationToken
+            ),
+            _ when api.HasPlainAddress => ClientConnections.FindConnection(operation, arguments, api, context, cancellationToken),
+            _ => FindConnectionFromString(operation, arguments, api, context, cancellationToken),
+        };
+    }
+
+    private static ConnectionCreation? FindConnectionFromString(
+        IOperation operation,
+        IEnumerable<IArgumentOperation> arguments,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var argument in arguments)
+        {
+            var isText =
+                (
+                    argument.Parameter?.Type.SpecialType == SpecialType.System_String
+                    && api.Address.Parameters.Contains(argument.Parameter.Name)
+                ) || argument.Parameter?.Type.Name is "NpgsqlConnectionStringBuilder" or "Uri";
+            if (
+                isText
+                && argument.ArgumentKind != ArgumentKind.DefaultValue
+                && argument.Value.ConstantValue is not { HasValue: true, Value: null or "" }
+            )
+            {
+                return new(api, ValueFlow.ResolveAddress(argument.Value, context, cancellationToken), [], operation);
+            }
+        }
+
+        // If a DbConnection or data source is passed, the connection is recorded where that object is created.
+        return
+            new ClientAddressResolver(api, context, cancellationToken).ResolveClientAddress(operation, [.. arguments])
+                is { } address
+            ? new(api, address, [], operation)
+            : null;
+    }
+
+    /// <summary>Aspire: <c>builder.AddNpgsqlDbContext&lt;T&gt;("db")</c> reads <c>ConnectionStrings:db</c>.</summary>
+    private static ConnectionCreation? FindConnectionFromName(
+        IInvocationOperation call,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var argument = call.Arguments.FirstOrDefault(a =>
+            a.Parameter?.Name == "name" || a.Parameter?.Name == api.Address.Parameters[0]
+        );
+        if (argument is null)
+        {
+            return null;
+        }
+
+        var name = ValueFlow.GetText(argument.Value, context, cancellationToken);
+        var location = argument.Value.Syntax.GetLocation();
+        return new(
+            api,
+            name is null
+                ? AddressFact.CreateUnknown("the connection name is computed at run time", location)
+                : CreateAddressFromName(api, name, location),
+            [],
+            call
+        );
+    }
+
+    /// <summary>Returns the address that an Aspire integration uses for a connection name or service name.</summary>
+    public static AddressFact CreateAddressFromName(ClientApi api, string name, Location location) =>
+        api.UsesServiceDiscovery
+            ? new()
+            {
+                Source = AddressSource.ServiceDiscovery,
+                Text = "https+http://" + name,
+                Location = location,
+            }
+            : new()
+            {
+                Source = AddressSource.ConfigurationKey,
+                Key = ConfigurationKey.ConnectionStringsPrefix + name,
+                Location = location,
+            };
+
+    /// <param name="made">The operation that creates the connection, with its address.</param>
+    /// <param name="path">The call path that leads to the connection from another project, or null.</param>
+    /// <param name="uses">The usage analysis, or null to skip the analysis of phase, failure handling and limits.</param>
+    /// <param name="context">The compilation context.</param>
+    /// <param name="cancellationToken">The cancellation token.</param>
+    private static ConnectionFact CreateFact(
+        ConnectionCreation made,
+        SetupPath? path,
+        ConnectionUsageAnalysis? uses,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var (api, address, addressOptions, operation) = made;
+        var contextType = ConnectionNames.FindDbContextType(operation, context)
+            ?? (path is null ? null : ConnectionNames.FindDbContextType(path.Call, context));
+        var setup = new ClientSetupCalls(api, operation.Syntax, contextType?.Name, context.Options.Models, cancellationToken);
+        string[] options = [.. setup.Options, .. addressOptions, .. FailoverOptionReader.ReadFromOperation(operation, context)];
+        var phase = uses is not null
+            ? ConnectionPhase.GetUsePhase(operation, contextType, options, context, cancellationToken)
+            : UsePhase.Request;
+        phase |= api.Library.IsRequiredAtStartup ? UsePhase.Startup : 0;
+        var name = contextType?.Name ?? ConnectionNames.GetDisplayName(operation, api.Server, address);
+        var failsStartup =
+            phase.HasFlag(UsePhase.Startup)
+            && !(
+                ConnectionPhase.FindOpeningOperation(operation) is { } opening
+                && CallProtection.MayBeHandled(opening, context, cancellationToken)
+            );
+        var failsCaller = uses is not null
+            ? ConnectionOutageAnalysis.IsCallerFailedByOutage(operation, api, contextType, context, cancellationToken)
+            : null;
+        var limits = uses is not null
+            ? ConnectionLimits.Read(operation, api, options, context, cancellationToken)
+            : ConnectionLimits.None;
+        var fact = new ConnectionFact
+        {
+            Server = api.Server,
+            Library = api.Library,
+            Models = context.Options.Models,
+            Name = name,
+            Address = address,
+            Location = (path?.Call ?? operation).GetNameLocation(),
+            ExternalRegistrationLocation = path is null ? null : operation.GetNameLocation(),
+            Phase = phase,
+            IsStartupFailedByOutage = failsStartup,
+            IsCallerFailedByOutage = failsCaller,
+            Options = options,
+            ConfigurationSections = setup.GetConfigurationSections(address),
+            Limits = limits,
+            IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnlyCode.IsDevelopmentOnly(operation),
+            IsUsedOnlyWhenUnconfigured = DefaultAddressGuards.RunsOnlyIfUnset(operation),
+        };
+        return uses?.AddUsage(fact, operation, contextType) ?? fact;
+    }
+}
+
+/// <summary>Represents an operation that creates a connection, before the surrounding code is analyzed.</summary>
+/// <param name="Api">The library member that creates the connection.</param>
+/// <param name="Address">The address of the server.</param>
+/// <param name="Options">The failover settings that were found while the address was resolved.</param>
+/// <param name="Operation">The call or object creation.</param>
+internal sealed record ConnectionCreation(
+    ClientApi Api,
+    AddressFact Address,
+    IReadOnlyList<string> Options,
+    IOperation Operation
+);

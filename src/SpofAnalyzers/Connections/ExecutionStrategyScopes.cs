@@ -1,0 +1,156 @@
+namespace SpofAnalyzers.Connections;
+
+/// <summary>
+/// Finds the code that may run inside EF Core execution strategies. Methods are matched transitively by name, so the result is an
+/// over-approximation that is suitable only for suppressing findings. A method that passes its delegate parameter to a strategy
+/// is treated as a strategy too.
+/// </summary>
+internal sealed class ExecutionStrategyScopes
+{
+    private static readonly string[] ExecuteMethodNames =
+    [
+        "Execute",
+        "ExecuteAsync",
+        "ExecuteInTransaction",
+        "ExecuteInTransactionAsync",
+    ];
+
+    private readonly HashSet<string> _reachedMethodNames = new(StringComparer.Ordinal);
+
+    /// <summary>The names of the methods that run their delegate parameter inside a strategy.</summary>
+    private readonly HashSet<string> _wrapperMethodNames = new(StringComparer.Ordinal);
+
+    /// <summary>True if a strategy runs a delegate that cannot be traced, so any code may run inside it.</summary>
+    private bool _canRunUnknownCode;
+
+    private ExecutionStrategyScopes(FactContext context, CancellationToken cancellationToken)
+    {
+        var runs = new FlowSearch<IInvocationOperation>(
+            FindCalls(ExecuteMethodNames, context, cancellationToken).Where(IsExecutionStrategyCall),
+            run => FindWrapperCalls(run, context, cancellationToken)
+        );
+        var named = runs.GetNodes()
+            .SelectMany(run => ((InvocationExpressionSyntax)run.Syntax).ArgumentList.DescendantNodes().OfType<SimpleNameSyntax>())
+            .Select(n => n.Identifier.ValueText)
+            .ToList();
+        _canRunUnknownCode |= runs.IsCutShort;
+        if (!_canRunUnknownCode && named.Count > 0)
+        {
+            var reached = Callees.Get(context).SearchNames(named, cancellationToken);
+            _reachedMethodNames.UnionWith(reached.GetNodes());
+            _canRunUnknownCode = reached.IsCutShort;
+        }
+    }
+
+    public static ExecutionStrategyScopes GetOrCreate(FactContext context, CancellationToken cancellationToken) =>
+        context.GetOrCreate(c => new ExecutionStrategyScopes(c, cancellationToken));
+
+    /// <summary>Returns true if the operation is in a strategy's lambda, or in a method that such a lambda may call.</summary>
+    public bool MayContain(IOperation operation)
+    {
+        if (
+            _canRunUnknownCode
+            || operation
+                .GetAncestors()
+                .OfType<IAnonymousFunctionOperation>()
+                .Select(l => l.GetReceivingCall())
+                .OfType<IInvocationOperation>()
+                .Any(receiver =>
+                    _wrapperMethodNames.Contains(receiver.TargetMethod.Name)
+                    || (ExecuteMethodNames.Contains(receiver.TargetMethod.Name) && IsExecutionStrategyCall(receiver))
+                )
+        )
+        {
+            return true;
+        }
+
+        for (var symbol = operation.GetEnclosingSymbol(); symbol is IMethodSymbol method; symbol = symbol.ContainingSymbol)
+        {
+            if (_reachedMethodNames.Contains(method.Name))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    public static bool IsExecutionStrategyCall(IInvocationOperation call) =>
+        call.GetReceiver()?.UnwrapConversionsAndAwaits().Type is { } type
+        && (type.Name == "IExecutionStrategy" || type.AllInterfaces.Any(i => i.Name == "IExecutionStrategy"));
+
+    private static List<IInvocationOperation> FindCalls(
+        IReadOnlyCollection<string> methods,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. from tree in context.Compilation.SyntaxTrees
+            from call in methods.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
+            let operation = context.GetSemanticModel(tree).GetOperation(call, cancellationToken) as IInvocationOperation
+            where operation is not null
+            select operation,
+        ];
+
+    /// <summary>
+    /// Returns the delegates that an argument runs but does not define: the argument itself, or the delegates its lambda invokes.
+    /// </summary>
+    private static IEnumerable<IOperation> FindIndirectDelegates(IOperation argument)
+    {
+        var given = argument.UnwrapConversionsAndAwaits();
+        var isIndirectDelegate =
+            given.Type?.TypeKind == TypeKind.Delegate
+            && given is not IDelegateCreationOperation { Target: IMethodReferenceOperation or IAnonymousFunctionOperation }
+            && given.ConstantValue is not { HasValue: true, Value: null };
+        if (isIndirectDelegate)
+        {
+            return [given];
+        }
+
+        return argument
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Where(c => c.TargetMethod.MethodKind == MethodKind.DelegateInvoke)
+            .Select(c => c.Instance!.UnwrapConversionsAndAwaits());
+    }
+
+    /// <summary>
+    /// Returns the name of the method that has all the delegates as parameters. Returns null if there is no such method, or if a
+    /// library may call it.
+    /// </summary>
+    private static string? FindWrapperMethodName(IEnumerable<IOperation> delegates)
+    {
+        var owners = delegates
+            .Select(d => (d as IParameterReferenceOperation)?.Parameter.ContainingSymbol)
+            .Distinct(SymbolEqualityComparer.Default)
+            .ToArray();
+        return
+            owners is [IMethodSymbol { MethodKind: MethodKind.Ordinary, IsOverride: false } method]
+            && !method.ContainingType.AllInterfaces.Any(i =>
+                i.DeclaringSyntaxReferences.IsEmpty && !i.GetMembers(method.Name).IsEmpty
+            )
+            ? method.Name
+            : null;
+    }
+
+    /// <summary>Records the enclosing method as a wrapper if the call forwards its delegate, and returns its calls.</summary>
+    private List<IInvocationOperation> FindWrapperCalls(
+        IInvocationOperation run,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var indirectDelegates = run.Arguments.SelectMany(a => FindIndirectDelegates(a.Value)).ToArray();
+        if (FindWrapperMethodName(indirectDelegates) is not { } wrapper)
+        {
+            _canRunUnknownCode |= indirectDelegates.Length > 0;
+            return [];
+        }
+
+        _wrapperMethodNames.Add(wrapper);
+        var calls = FindCalls([wrapper], context, cancellationToken)
+            .FindAll(c => !c.TargetMethod.DeclaringSyntaxReferences.IsEmpty);
+        _canRunUnknownCode |= calls.Count == 0;
+        return calls;
+    }
+}

@@ -1,0 +1,90 @@
+namespace SpofAnalyzers.Connections;
+
+/// <summary>Finds the EF Core <c>DbContext</c> types whose registration in this compilation enables retries.</summary>
+internal sealed class RetryingDbContexts
+{
+    private readonly Dictionary<INamedTypeSymbol, ImmutableArray<Location>> _retryLocations = new(SymbolEqualityComparer.Default);
+    private readonly HashSet<INamedTypeSymbol> _conditionallyRetryingTypes = new(SymbolEqualityComparer.Default);
+    private readonly bool _hasOneContext;
+
+    private RetryingDbContexts(FactContext context, CancellationToken cancellationToken)
+    {
+        foreach (var tree in context.Compilation.SyntaxTrees)
+        {
+            var names = SyntaxNameIndex.Get(tree, cancellationToken);
+            foreach (
+                var call in names
+                    .GetCalls("EnableRetryOnFailure")
+                    .Concat(names.GetCalls("UseAzureSql"))
+                    .Concat(names.GetCalls("AddAzureSql"))
+            )
+            {
+                if (
+                    context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation
+                    && !DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+                    && FindProviderCall(operation, context.Options.Models) is { } registration
+                    && ConnectionNames.FindDbContextType(registration, context) is { } type
+                )
+                {
+                    _retryLocations[type] = (
+                        _retryLocations.TryGetValue(type, out var known) ? known : ImmutableArray<Location>.Empty
+                    ).Add(call.GetLocation());
+                    if (!UnconditionalCode.AlwaysRuns(operation, context, cancellationToken))
+                    {
+                        _conditionallyRetryingTypes.Add(type);
+                    }
+                }
+            }
+        }
+
+        _hasOneContext = _retryLocations.Count == 1 && CountDeclaredDbContexts(context, cancellationToken) == 1;
+    }
+
+    public static RetryingDbContexts GetOrCreate(FactContext context, CancellationToken cancellationToken) =>
+        context.GetOrCreate(c => new RetryingDbContexts(c, cancellationToken));
+
+    /// <summary>
+    /// Returns true if the type always retries and is the project's only <c>DbContext</c>, false if it may retry, and null if no
+    /// code enables retries for it.
+    /// </summary>
+    public bool? IsRetryCertain(INamedTypeSymbol type) =>
+        _retryLocations.ContainsKey(type) ? _hasOneContext && !_conditionallyRetryingTypes.Contains(type) : null;
+
+    /// <summary>Returns the locations of the calls that enable retries for the type.</summary>
+    public ImmutableArray<Location> GetRetryLocations(INamedTypeSymbol type) =>
+        _retryLocations.TryGetValue(type, out var places) ? places : ImmutableArray<Location>.Empty;
+
+    /// <summary>Returns the enclosing provider call, or the call itself if the provider retries by default.</summary>
+    private static IInvocationOperation? FindProviderCall(IInvocationOperation operation, LibraryModels models) =>
+        operation
+            .GetAncestors()
+            .Prepend(operation)
+            .OfType<IInvocationOperation>()
+            .FirstOrDefault(c => models.FindConnectionApi(c.TargetMethod) is not null);
+
+    private static int CountDeclaredDbContexts(FactContext context, CancellationToken cancellationToken)
+    {
+        var found = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
+        foreach (var tree in context.Compilation.SyntaxTrees)
+        {
+            foreach (
+                var declaration in tree.GetRoot(cancellationToken)
+                    .DescendantNodes(n => n is not BaseMethodDeclarationSyntax)
+                    .OfType<ClassDeclarationSyntax>()
+            )
+            {
+                if (
+                    declaration.BaseList is not null
+                    && context.GetSemanticModel(tree).GetDeclaredSymbol(declaration, cancellationToken)
+                        is INamedTypeSymbol { IsAbstract: false } type
+                    && context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext")
+                )
+                {
+                    found.Add(type);
+                }
+            }
+        }
+
+        return found.Count;
+    }
+}

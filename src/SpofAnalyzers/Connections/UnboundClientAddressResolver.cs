@@ -1,0 +1,134 @@
+namespace SpofAnalyzers.Connections;
+
+/// <summary>Resolves the address of a <see cref="LibraryModels"/> client whose call does not bind to a symbol.</summary>
+internal sealed class UnboundClientAddressResolver(
+    UnboundNameMatcher match,
+    FactContext context,
+    CancellationToken cancellationToken
+)
+{
+    /// <summary>
+    /// Returns the address of an object creation. Returns null for settings without an address, and for a client whose settings
+    /// count as a separate connection.
+    /// </summary>
+    public AddressFact? ResolveFromCreation(BaseObjectCreationExpressionSyntax creation, ClientApi api)
+    {
+        if (api.Server.AwsEndpointPrefix is not null)
+        {
+            return AwsServiceEndpoints.ResolveAddressFromSyntax(creation, api, Resolve);
+        }
+
+        var properties = api.Address.Properties;
+        if (SyntacticAssignments.FindAssignedValue(creation, properties) is { } set)
+        {
+            return Resolve(set);
+        }
+
+        if (api.Address.IsInPropertiesOnly)
+        {
+            return null;
+        }
+
+        if (
+            !HasSeparateSettingsObject(api, creation)
+            && creation.ArgumentList is { } passed
+            && SyntacticAssignments.FindAssignedValue((SyntaxNode)passed, properties) is { } inside
+        )
+        {
+            return Resolve(inside);
+        }
+
+        var given = FindAddressArgument(creation.ArgumentList, api);
+        if (given is null && creation.ArgumentList?.Arguments.Count > 0 && HasSeparateSettingsObject(api, creation))
+        {
+            return null;
+        }
+
+        var address = given is null ? null : Resolve(given);
+        if (address is { Source: not AddressSource.Unknown })
+        {
+            return address;
+        }
+
+        return HasSeparateSettingsObject(api, creation)
+            ? null
+            : address ?? ClientConnections.CreateUnspecifiedAddress(api, creation.GetLocation());
+    }
+
+    /// <summary>Returns the address of a call, or null if its type argument or arguments do not match the API.</summary>
+    public AddressFact? ResolveFromCall(InvocationExpressionSyntax call, ClientApi api)
+    {
+        if (api.TypeArgument is { } type)
+        {
+            return
+                call.Expression
+                    is MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var argument] } }
+                && SyntaxNameIndex.GetSimpleName(argument) == type
+                ? AwsServiceEndpoints.ResolveAddressFromSyntax(call, api, Resolve)
+                : null;
+        }
+
+        if (
+            call.ArgumentList.Arguments is [{ Expression: var first }, ..]
+            && match.GetExpressionType(first) is { } known
+            && ConfigurationApi.IsConfiguration(known)
+        )
+        {
+            if (
+                match.GetOperation(first) is not { } operation
+                || ValueFlow.GetSection(operation, context, cancellationToken) is not { Length: > 0 } section
+            )
+            {
+                return null;
+            }
+
+            return new()
+            {
+                Source = AddressSource.ConfigurationKey,
+                Key = section,
+                Location = first.GetLocation(),
+            };
+        }
+
+        var given = FindAddressArgument(call.ArgumentList, api);
+        if (given is BaseObjectCreationExpressionSyntax settings && match.GetExpressionType(settings) is null or IErrorTypeSymbol)
+        {
+            given = SyntacticAssignments.FindAssignedValue(settings, api.Address.Properties)
+                ?? FindAddressArgument(settings.ArgumentList, api)
+                ?? given;
+        }
+
+        return given is null ? null : Resolve(given);
+    }
+
+    /// <summary>Returns the argument named after an address parameter, or else the first one if it may be a string.</summary>
+    private ExpressionSyntax? FindAddressArgument(ArgumentListSyntax? arguments, ClientApi api)
+    {
+        var named = arguments?.Arguments.FirstOrDefault(a =>
+            a.NameColon is { } name && api.Address.Parameters.Contains(name.Name.Identifier.ValueText)
+        );
+        if (named is not null)
+        {
+            return named.Expression;
+        }
+
+        return
+            arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && match.MayBeStringOrUri(first)
+            ? first
+            : null;
+    }
+
+    /// <summary>Returns true if the file creates another object of the same library, which then holds the address.</summary>
+    private bool HasSeparateSettingsObject(ClientApi api, SyntaxNode currentNode) =>
+        context.Options.Models.ConnectingTypes.Any(t =>
+            t != api.Name
+            && Array.Exists(context.Options.Models.GetConstructorModels(t), a => a.Library == api.Library)
+            && SyntaxNameIndex
+                .Get(currentNode.SyntaxTree, cancellationToken)
+                .GetObjectCreations(t)
+                .Any(c => c != currentNode && (c.ArgumentList?.Arguments.Count > 0 || c.Initializer is not null))
+        );
+
+    private AddressFact Resolve(ExpressionSyntax value) =>
+        UnboundAddressResolver.Resolve(value, match, context, cancellationToken);
+}

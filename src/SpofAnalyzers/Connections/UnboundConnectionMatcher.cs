@@ -1,0 +1,262 @@
+namespace SpofAnalyzers.Connections;
+
+/// <summary>
+/// Recognizes connections by name in calls that do not bind because a package, a type or nearby code is missing. The facts have a
+/// location and an address, but no analyzed phase, which requires bound code.
+/// </summary>
+internal sealed class UnboundConnectionMatcher(
+    UnboundNameMatcher match,
+    ConnectionUsageAnalysis uses,
+    FactContext context,
+    CancellationToken cancellationToken
+)
+{
+    private const string RabbitMqConfiguratorTypeName = "IRabbitMqBusFactoryConfigurator";
+
+    private readonly UnboundClientAddressResolver _clientAddresses = new(match, context, cancellationToken);
+
+    /// <summary>Returns the connection, or null if the names, using directives and arguments do not indicate one.</summary>
+    public ConnectionFact? TryCreateFact(SyntaxNode node)
+    {
+        if (match.GetOperation(node) is not { } operation || MatchConnection(node) is not var (api, address))
+        {
+            return null;
+        }
+
+        var contextType = FindDbContextName(operation, node);
+        var setup = new ClientSetupCalls(api, node, contextType, context.Options.Models, cancellationToken);
+        var hasDefaults =
+            api is { TakesConnectionOrServiceName: true, Library.Defaults: { } defaults }
+            && defaults.AreInEffect(context, cancellationToken);
+        var limits = hasDefaults ? ConnectionLimits.None with { LibraryDefaults = api.Library.Defaults } : ConnectionLimits.None;
+        var fact = new ConnectionFact
+        {
+            Server = api.Server,
+            Library = api.Library,
+            Models = context.Options.Models,
+            Name = contextType ?? ConnectionNames.GetDisplayName(operation, api.Server, address),
+            Address = address,
+            Location = operation.GetNameLocation(),
+            Phase = api.Library.IsRequiredAtStartup ? UsePhase.Request | UsePhase.Startup : UsePhase.Request,
+            IsStartupFailedByOutage = api.Library.IsRequiredAtStartup,
+            Limits = limits,
+            Options = [.. setup.Options, .. FailoverOptionReader.ReadFromUnboundCall(node)],
+            ConfigurationSections = setup.GetConfigurationSections(address),
+            IsCallerFailedByOutage = IsCallerFailedByOutage(api),
+            IsDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(operation),
+            IsMatchedByName = true,
+        };
+        return contextType is null ? uses.AddUsage(fact, node) : fact;
+    }
+
+    /// <summary>
+    /// Returns true for known library code that creates no connection: a client whose settings hold the address, or a call on a
+    /// client that is created elsewhere.
+    /// </summary>
+    public bool IsRecognized(SyntaxNode node)
+    {
+        var models = context.Options.Models;
+        if (node is not BaseObjectCreationExpressionSyntax creation)
+        {
+            return models.Libraries.Any(l =>
+                l.RemoteCalls is { } calls
+                && calls.MethodNames.Contains(SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)node))
+                && match.IsLibraryReferenced(l.Packages, l.Namespaces, node)
+            );
+        }
+
+        if (MatchConstructor(creation) is { HasPlainAddress: true })
+        {
+            return true;
+        }
+
+        return SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } type
+            && SyntaxNameIndex.GetSimpleName(type) is { } name
+            && models
+                .ConnectingMethods.SelectMany(models.GetMethodModels)
+                .Any(a =>
+                    a.ReceiverTypeNames.Contains(name)
+                    && match.IsLibraryReferenced(a.Library.Packages, a.Library.Namespaces, node)
+                );
+    }
+
+    private bool? IsCallerFailedByOutage(ClientApi api)
+    {
+        if (api.Library.DegradesOnOutage)
+        {
+            return false;
+        }
+
+        return api.Library.RemoteCalls is { } calls && api.HasPlainAddress
+            ? ConnectionOutageAnalysis.HasUnhandledServerCall(calls, context, cancellationToken)
+            : null;
+    }
+
+    private (ClientApi Api, AddressFact Address)? MatchConnection(SyntaxNode node) =>
+        node switch
+        {
+            BaseObjectCreationExpressionSyntax creation when MatchConstructor(creation) is { } api => ResolveCreationAddress(
+                creation,
+                api
+            )
+                is { } address
+                ? (api, address)
+                : null,
+            InvocationExpressionSyntax call => MatchCall(call),
+            _ => null,
+        };
+
+    private ClientApi? MatchConstructor(BaseObjectCreationExpressionSyntax creation)
+    {
+        if (SyntaxNameIndex.GetCreatedTypeSyntax(creation) is not { } type || SyntaxNameIndex.GetSimpleName(type) is not { } name)
+        {
+            return null;
+        }
+
+        foreach (var api in context.Options.Models.GetConstructorModels(name))
+        {
+            if (api.CreatesConnection && match.IsTypeInNamespaces(type, api.Owners))
+            {
+                return api;
+            }
+        }
+
+        return null;
+    }
+
+    private AddressFact? ResolveCreationAddress(BaseObjectCreationExpressionSyntax creation, ClientApi api)
+    {
+        if (api.HasPlainAddress)
+        {
+            return _clientAddresses.ResolveFromCreation(creation, api);
+        }
+
+        if (api.Address.Form == AddressKind.RabbitMqFactory)
+        {
+            return SyntacticAssignments.FindAssignedValue(creation, "Uri", "HostName") is { } host
+                ? Resolve(host)
+                : AddressFact.CreateUnknown("no host is set on the connection factory here", creation.GetLocation());
+        }
+
+        var text =
+            UnboundNameMatcher.FindNamedOrFirstArgument(creation.ArgumentList, "connectionString") is { } argument
+            && match.MayBeStringOrUri(argument)
+                ? argument
+                : SyntacticAssignments.FindAssignedValue(creation, "ConnectionString");
+        return text is null ? null : Resolve(text);
+    }
+
+    private (ClientApi Api, AddressFact Address)? MatchCall(InvocationExpressionSyntax call)
+    {
+        foreach (var api in context.Options.Models.GetMethodModels(SyntaxNameIndex.GetSimpleName(call) ?? ""))
+        {
+            if (api.CreatesConnection && IsCallToApi(call, api) && ResolveCallAddress(call, api) is { } address)
+            {
+                return (api, address);
+            }
+        }
+
+        return null;
+    }
+
+    private bool IsCallToApi(InvocationExpressionSyntax call, ClientApi api)
+    {
+        var receiver = api.ReceiverTypeNames[0];
+        if (api.Form == ApiMemberKind.StaticMethod)
+        {
+            return UnboundNameMatcher.GetReceiverExpression(call) is { } type
+                && ((type as MemberAccessExpressionSyntax)?.Name ?? type).ToString() == receiver
+                && match.IsTypeInNamespaces(type, [api.Owners[0].Substring(0, api.Owners[0].Length - receiver.Length - 1)]);
+        }
+
+        return match.MayCallMethod(call, api.ReceiverTypeNames, api.Matches)
+            && match.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
+            && (receiver != RabbitMqConfiguratorTypeName || IsRabbitMqTransportCall(call));
+    }
+
+    /// <summary>
+    /// Returns true if the receiver type or an enclosing call selects RabbitMQ. All MassTransit transports have a <c>Host</c>
+    /// method.
+    /// </summary>
+    private bool IsRabbitMqTransportCall(InvocationExpressionSyntax call) =>
+        UnboundNameMatcher.GetReceiverExpression(call) is { } receiver
+        && (
+            match.GetExpressionType(receiver)?.Name == RabbitMqConfiguratorTypeName
+            || call.Ancestors()
+                .OfType<InvocationExpressionSyntax>()
+                .Any(c => SyntaxNameIndex.GetSimpleName(c) is "UsingRabbitMq" or "CreateUsingRabbitMq")
+        );
+
+    private AddressFact? ResolveCallAddress(InvocationExpressionSyntax call, ClientApi api)
+    {
+        if (api.HasPlainAddress)
+        {
+            return _clientAddresses.ResolveFromCall(call, api);
+        }
+
+        var first = UnboundNameMatcher.FindNamedOrFirstArgument(
+            call.ArgumentList,
+            api.TakesConnectionOrServiceName ? api.Address.Parameters[0] : "connectionString"
+        );
+        if (first is null || !match.MayBeStringOrUri(first))
+        {
+            return
+                api.Server == Server.Redis
+                && SyntacticAssignments.FindAssignedValue(call.ArgumentList, "Configuration") is { } configuration
+                ? Resolve(configuration)
+                : null;
+        }
+
+        if (api.TakesConnectionOrServiceName)
+        {
+            // Some keyed overloads take the service key before the connection name.
+            var second =
+                api.Name.StartsWith("AddKeyed", StringComparison.Ordinal)
+                && call.ArgumentList.Arguments is [_, { NameColon: null } given, ..]
+                && match.MayBeStringOrUri(given.Expression)
+                    ? ResolveConnectionName(given.Expression, api)
+                    : null;
+            return second ?? ResolveConnectionName(first, api);
+        }
+
+        var address =
+            first is InvocationExpressionSyntax { ArgumentList.Arguments: [var parsed, ..] } parse
+            && SyntaxNameIndex.GetSimpleName(parse) == "Parse"
+                ? Resolve(parsed.Expression)
+                : Resolve(first);
+        return CanBeConnectionString(address, api) ? address : null;
+    }
+
+    /// <summary>Returns false for a constant that is a connection name, which selects a different overload.</summary>
+    private static bool CanBeConnectionString(AddressFact address, ClientApi api) =>
+        !api.Server.IsRelational
+        || address is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
+        || text.IndexOf('=') >= 0
+        || text.Contains("://");
+
+    private AddressFact? ResolveConnectionName(ExpressionSyntax name, ClientApi api) =>
+        match.GetOperation(name) is { } operation
+        && ValueFlow.GetText(operation, context, cancellationToken) is { Length: > 0 } text
+        && text.IndexOfAny(['=', ':', ' ']) < 0
+            ? ConnectionExtractor.CreateAddressFromName(api, text, name.GetLocation())
+            : null;
+
+    private AddressFact Resolve(ExpressionSyntax value) =>
+        UnboundAddressResolver.Resolve(value, match, context, cancellationToken);
+
+    /// <summary>
+    /// Returns the name of the configured <c>DbContext</c> from its symbol or from an enclosing <c>AddDbContext&lt;T&gt;</c>
+    /// call.
+    /// </summary>
+    private string? FindDbContextName(IOperation operation, SyntaxNode node) =>
+        ConnectionNames.FindDbContextType(operation, context)?.Name
+        ?? node.AncestorsAndSelf()
+            .OfType<InvocationExpressionSyntax>()
+            .Select(c =>
+                c.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name }
+                && name.Identifier.ValueText.Contains("DbContext")
+                    ? SyntaxNameIndex.GetSimpleName(name.TypeArgumentList.Arguments.Last())
+                    : null
+            )
+            .FirstOrDefault(n => n is not null);
+}

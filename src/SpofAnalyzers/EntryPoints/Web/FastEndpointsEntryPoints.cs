@@ -1,0 +1,136 @@
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Finds FastEndpoints classes with the routes that their <c>Configure</c> method or attributes specify.</summary>
+internal static class FastEndpointsEntryPoints
+{
+    private static readonly string[] EndpointBaseTypeNames =
+    [
+        "Endpoint",
+        "EndpointWithoutRequest",
+        "EndpointWithMapper",
+        "EndpointWithMapping",
+    ];
+    private static readonly string[] HttpMethods = ["Get", "Post", "Put", "Delete", "Patch", "Head"];
+
+    public static List<ProgramEntryPoint> Find(WebApplicationModel web)
+    {
+        var graph = web.Graph;
+        var prefix = graph.Log.Find("RoutePrefix").LastOrDefault()?[0].AsString ?? "";
+        var entries = new List<ProgramEntryPoint>();
+        foreach (var type in EndpointBaseTypeNames.SelectMany(graph.Types.GetSubclassesOfLibraryType).Distinct().ToList())
+        {
+            var calls = EvaluateConfiguration(type, graph, scope =>
+                scope.CallByName(HandlerInvoker.CreateInstance(type, scope), "Configure")
+            );
+            var group = calls["Group"]
+                .SelectMany(call => call.TypeArguments)
+                .Select(named => GetGroupPrefix(named, graph))
+                .FirstOrDefault()
+                ?? "";
+            foreach (var (method, path) in GetRoutes(calls, type, graph))
+            {
+                var scope = graph.CreateScope(type.Symbol.GetSyntax());
+                HandlerInvoker.CallWithInjection(
+                    HandlerInvoker.CreateInstance(type, scope),
+                    scope,
+                    "OnBeforeHandleAsync",
+                    "HandleAsync",
+                    "ExecuteAsync"
+                );
+                AddProcessorsAndAuthorization(calls, type, web, scope);
+                entries.Add(
+                    new(
+                        EntryCategory.Route,
+                        $"{method.ToUpperInvariant()} {RouteNames.Join(RouteNames.Join(prefix, group), path)}",
+                        scope
+                    )
+                );
+            }
+        }
+
+        return entries;
+    }
+
+    /// <summary>Evaluates configuration code and returns its library calls by name.</summary>
+    private static ILookup<string, EvaluatedCall> EvaluateConfiguration(ClosedType type, CallGraph graph, Action<CallScope> run)
+    {
+        var before = graph.Log.StartupCalls.Count;
+        run(graph.CreateScope(type.Symbol.GetSyntax()) with { StartupCondition = Condition.True });
+        return graph.Log.StartupCalls.Skip(before).ToLookup(call => call.Name);
+    }
+
+    private static string? GetGroupPrefix(ClosedType group, CallGraph graph) =>
+        EvaluateConfiguration(group, graph, scope => graph.Services.Construct(group, [], scope))["Configure"]
+            .FirstOrDefault()
+            ?[0].AsString;
+
+    private static IEnumerable<Value> FlattenArguments(IEnumerable<EvaluatedCall> calls) =>
+        calls
+            .SelectMany(call => call.ArgumentValues)
+            .SelectMany(value => (value as Instance)?.Elements?.Select(element => element.Value) ?? [value]);
+
+    private static IEnumerable<(string Method, string Path)> GetRoutes(
+        ILookup<string, EvaluatedCall> calls,
+        ClosedType type,
+        CallGraph graph
+    )
+    {
+        var listed = FlattenArguments(calls["Verbs"])
+            .Select(ValueOperators.FormatConstant)
+            .OfType<string>()
+            .DefaultIfEmpty("ANY")
+            .Select(method => (Method: method, Calls: calls["Routes"]));
+        var named = HttpMethods.Select(method =>
+            (
+                Method: method,
+                Calls: calls[method]
+                    .Concat(
+                        type.GetAttributes()
+                            .Where(attribute => attribute.IsOrDerivesFrom("Http" + method))
+                            .Select(attribute => attribute.ToCall(graph))
+                    )
+            )
+        );
+        return named
+            .Concat(listed)
+            .SelectMany(
+                route => FlattenArguments(route.Calls).Select(TextIntrinsics.ToTemplate).OfType<string>(),
+                (route, path) => (route.Method, path)
+            );
+    }
+
+    /// <summary>Adds the pre- and post-processors, and authorization unless the endpoint allows anonymous requests.</summary>
+    private static void AddProcessorsAndAuthorization(
+        ILookup<string, EvaluatedCall> calls,
+        ClosedType type,
+        WebApplicationModel web,
+        CallScope scope
+    )
+    {
+        foreach (
+            var processor in new[] { "PreProcessor", "PreProcessors", "PostProcessor", "PostProcessors" }.SelectMany(name =>
+                calls[name]
+            )
+        )
+        {
+            HandlerInvoker.CallWithInjection(
+                RequestPipeline.GetOrCreateTargetObject(processor, scope),
+                scope,
+                "PreProcessAsync",
+                "PostProcessAsync"
+            );
+        }
+
+        if (
+            !calls.Contains("AllowAnonymous")
+            && !type.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("AllowAnonymous"))
+        )
+        {
+            web.Authorization.AddRequiredPolicies(
+                scope,
+                AuthenticationModel.GetSchemeName(FlattenArguments(calls["AuthSchemes"]).FirstOrDefault()),
+                calls["Policies"].FirstOrDefault()
+            );
+        }
+    }
+}

@@ -1,0 +1,126 @@
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Finds the consumers and jobs that library models describe, and the consumers of custom message buses.</summary>
+internal static class ConsumerEntryPoints
+{
+    private static readonly string[] SubscribeMethodNames =
+    [
+        "Subscribe",
+        "SubscribeAsync",
+        "SubscribeDynamic",
+        "AddSubscription",
+    ];
+
+    public static List<ProgramEntryPoint> Find(CallGraph graph)
+    {
+        var modeled = graph.Dependencies.Models.EntryPoints.SelectMany(model => FindLibraryWorkers(model, graph));
+        var own = FindConsumerContracts(graph)
+            .Concat(FindSubscribers(graph))
+            .Select(type => new WorkerDefinition(type.Name, type, GetContractMethods(type), EntryCategory.Consumer, null));
+        return
+        [
+            .. modeled
+                .Concat(own)
+                .Where(worker => worker.Methods.Count > 0)
+                .GroupBy(worker => (worker.Name, worker.Type.Definition), (_, same) => same.First())
+                .ToList()
+                .Select(worker => CreateEntryPoint(worker, graph)),
+        ];
+    }
+
+    /// <summary>Returns the name of an entry point that is not a route.</summary>
+    public static string FormatEntryPointName(EntryCategory category, string name) =>
+        category switch
+        {
+            EntryCategory.Consumer => "consume " + name,
+            EntryCategory.Job => "job " + name,
+            _ => "background " + name,
+        };
+
+    private static IEnumerable<WorkerDefinition> FindLibraryWorkers(EntryPointModel model, CallGraph graph)
+    {
+        var category = (EntryCategory)Enum.Parse(typeof(EntryCategory), model.Kind.ToString());
+        var server = model.Library.Server;
+        if (model.BaseType is { } baseType)
+        {
+            return from type in graph.Types.GetSubclasses(MemberGroup.RemoveQualifier(baseType))
+                where type.Supertypes.Any(supertype => !supertype.IsSource && supertype.HasName(baseType))
+                select new WorkerDefinition(
+                    type.Name,
+                    type,
+                    [.. model.Methods.SelectMany(name => MemberLookup.FindByName(type, name))],
+                    category,
+                    server
+                );
+        }
+
+        var attribute = MemberGroup.RemoveQualifier(model.Attribute!);
+        return from type in graph.Types.SourceTypes
+            where !type.IsInterface
+            let isMarked = type.Symbol.GetAttributes().Any(candidate => candidate.IsOrDerivesFrom(attribute))
+            from method in type.Symbol.GetMembers().OfType<IMethodSymbol>()
+            where method.MethodKind == MethodKind.Ordinary && (model.Methods.Length == 0 || model.Methods.Contains(method.Name))
+            where
+                (isMarked && method.DeclaredAccessibility == Accessibility.Public)
+                || method.GetAttributes().Any(candidate => candidate.IsOrDerivesFrom(attribute))
+            select new WorkerDefinition($"{type.Name}.{method.Name}", type, [new(method, type)], category, server);
+    }
+
+    /// <summary>Returns the classes that implement a generic source interface whose name ends in "Consumer".</summary>
+    private static IEnumerable<ClosedType> FindConsumerContracts(CallGraph graph) =>
+        graph
+            .Types.SourceTypes.Where(type =>
+                type is { IsInterface: true, Arguments.IsEmpty: false }
+                && type.Name.EndsWith("Consumer", StringComparison.Ordinal)
+            )
+            .SelectMany(contract => graph.Types.GetImplementations(contract));
+
+    /// <summary>Returns the handlers named in calls such as <c>bus.Subscribe&lt;OrderPaid, OrderPaidHandler&gt;()</c>.</summary>
+    private static IEnumerable<ClosedType> FindSubscribers(CallGraph graph) =>
+        from invocation in SubscribeMethodNames.SelectMany(graph.Program.GetInvocations)
+        let name = new EvaluatedCall(CallKind.Method, "", invocation).NameSyntax as GenericNameSyntax
+        where name is not null
+        let type = graph.Types.Close(
+            graph.Program.GetModel(name.SyntaxTree).GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type,
+            null
+        )
+        where type is { IsSource: true }
+        from handler in graph.Types.GetImplementations(type)
+        select handler;
+
+    private static List<ClosedMethod> GetContractMethods(ClosedType type) =>
+        [
+            .. type
+                .Supertypes.Where(contract => contract is { IsSource: true, IsInterface: true })
+                .SelectMany(contract => contract.Symbol.GetMembers().OfType<IMethodSymbol>())
+                .Where(method => method.MethodKind == MethodKind.Ordinary)
+                .Select(method => method.Name)
+                .Distinct()
+                .SelectMany(name => MemberLookup.FindByName(type, name)),
+        ];
+
+    private static ProgramEntryPoint CreateEntryPoint(WorkerDefinition worker, CallGraph graph)
+    {
+        var declaration = worker.Name.Contains('.') ? worker.Methods[0].Method : (ISymbol)worker.Type.Symbol;
+        var scope = graph.CreateScope(declaration.GetSyntax());
+        if (worker.Category == EntryCategory.Consumer)
+        {
+            scope.AddRemoteCall(
+                new(new([]) { TargetResolver = () => graph.Dependencies.GetBrokers(worker.Server) }, scope.Location)
+            );
+        }
+
+        var instance = worker.Type.IsConcrete ? HandlerInvoker.CreateInstance(worker.Type, scope, isWorker: true) : Value.Unknown;
+        worker.Methods.ForEach(method => HandlerInvoker.CallWithInjection(instance, method, scope));
+        return new(worker.Category, FormatEntryPointName(worker.Category, worker.Name), scope);
+    }
+
+    /// <summary>Describes a consumer or job. A consumer without a server may receive from any broker of the program.</summary>
+    private sealed record WorkerDefinition(
+        string Name,
+        ClosedType Type,
+        List<ClosedMethod> Methods,
+        EntryCategory Category,
+        Server? Server
+    );
+}

@@ -1,0 +1,76 @@
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>
+/// Finds hosted services. The host awaits <c>StartAsync</c>, so that method is part of startup. Code that keeps running afterward
+/// is background work.
+/// </summary>
+internal static class HostedServiceEntryPoints
+{
+    private static readonly string[] StartMethodNames = ["StartingAsync", "StartAsync", "StartedAsync"];
+
+    public static List<ProgramEntryPoint> Find(CallGraph graph, ProgramEntryPoint? startup)
+    {
+        var entries = new List<ProgramEntryPoint>();
+        if (startup is null)
+        {
+            return entries;
+        }
+
+        var host = startup.Scope with { StartupCondition = null };
+        foreach (
+            var dependency in graph.Dependencies.ExtractedDependencies.Where(dependency =>
+                dependency.Library?.IsRequiredAtStartup == true
+            )
+        )
+        {
+            host.AddRemoteCall(new(ClientConnection.FromDependency(dependency), startup.Location));
+        }
+
+        foreach (
+            var (registration, value) in graph.Services.GetAll(
+                graph.Types.GetByName(ServiceIntrinsics.HostedServiceTypeName),
+                null,
+                host
+            )
+        )
+        {
+            foreach (var (option, condition) in value.GetOptions())
+            {
+                if (option is Instance { Type: { IsSource: true } type } service)
+                {
+                    service.IsWorker = true;
+                    entries.Add(
+                        CreateEntryPoint(
+                            service,
+                            type,
+                            (host with { Location = registration.Call.NameSyntax }).WithCondition(
+                                registration.Call.Condition.And(condition)
+                            )
+                        )
+                    );
+                }
+            }
+        }
+
+        return
+        [
+            .. entries.GroupBy(
+                entry => entry.Name,
+                (_, same) => same.Aggregate((first, next) => first with { Condition = first.Condition.Or(next.Condition) })
+            ),
+        ];
+    }
+
+    private static ProgramEntryPoint CreateEntryPoint(Instance service, ClosedType type, CallScope host)
+    {
+        HandlerInvoker.CallWithInjection(service, host, StartMethodNames);
+        var scope = host.Graph.CreateScope(type.Symbol.GetSyntax());
+        var isBackgroundService = type.FindLibraryType("BackgroundService") is not null;
+        HandlerInvoker.CallWithInjection(service, scope, isBackgroundService ? ["ExecuteAsync"] : StartMethodNames);
+        return new(EntryCategory.Background, "background " + type.Name, scope)
+        {
+            Condition = host.Condition,
+            IsHostedServiceStart = !isBackgroundService,
+        };
+    }
+}

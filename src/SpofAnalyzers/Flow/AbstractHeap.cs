@@ -1,0 +1,206 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Reads and writes the fields and auto-properties of source classes. Bodies are not evaluated in the order in which they run,
+/// so a member that can change after startup is never assumed to keep a value.
+/// </summary>
+internal sealed class AbstractHeap(CallGraph graph)
+{
+    private const string SingletonInitializationReason = "it is used only when a singleton is created";
+
+    private readonly Dictionary<ClosedType, Instance> _statics = [];
+    private readonly HashSet<SyntaxNode> _startupWrites = [];
+
+    /// <summary>Returns a parameter of a primary constructor, which the class captures like a field.</summary>
+    public static Value ReadPrimaryParameter(Value receiver, IParameterSymbol parameter) =>
+        (receiver as Instance)?.FindMember(GetMemberKey(parameter)) ?? Value.Unknown;
+
+    public static void WritePrimaryParameter(Instance instance, IParameterSymbol parameter, Value value) =>
+        instance.Members[GetMemberKey(parameter)] = value;
+
+    /// <summary>Binds a configuration section to an object. Values that the object already has become defaults.</summary>
+    public static Value BindConfigurationSection(Instance instance, Setting section)
+    {
+        if (instance.Section is null && !instance.IsPlaceholder)
+        {
+            instance.Section = section;
+            foreach (var name in instance.Members.Keys.Where(name => !name.Contains('.')).ToList())
+            {
+                instance.Members[name] = instance.Members[name].Map(value => OverrideWithSetting(value, section.GetChild(name)));
+            }
+        }
+
+        return instance;
+    }
+
+    /// <summary>Returns the object that holds the static members of a type.</summary>
+    public Instance GetStatics(ClosedType type) =>
+        _statics.GetOrAdd(type, _ => new(type) { IsSingleton = true, IsPinned = true });
+
+    /// <param name="instance">The object.</param>
+    /// <param name="member">A field, event or auto-property.</param>
+    /// <param name="owner">The closed type that declares the member.</param>
+    /// <param name="scope">The scope of the code that reads the member.</param>
+    public Value Read(Instance instance, ISymbol member, ClosedType owner, CallScope scope)
+    {
+        member = (member as IFieldSymbol)?.AssociatedSymbol ?? member;
+        if (member.IsStatic)
+        {
+            RunStaticConstructor(instance, owner, scope);
+        }
+
+        var stored = instance.FindMember(GetMemberKey(member)) ?? Value.Unassigned;
+        var value = stored.Map(option => option == Value.Unassigned ? ReadInitialValue(instance, member, owner, scope) : option);
+        if (value.IsUnknown || value.GetOptions().Any(option => option.Value is Setting or Instance { Connection: not null }))
+        {
+            return value;
+        }
+
+        return CanChange(instance, member, value, scope) ? Union.Create(value, Value.Unknown) : value;
+    }
+
+    public void Write(Instance instance, ISymbol member, EvaluatedCall call, CallScope scope)
+    {
+        member = (member as IFieldSymbol)?.AssociatedSymbol ?? member;
+        if (scope.IsStartup && call.Syntax.Parent is { } assignment)
+        {
+            _startupWrites.Add(assignment);
+        }
+
+        graph.Dispatcher.Delegates.Add(member.Name, call.Arguments.Last().Value);
+        Write(instance, GetMemberKey(member), call, scope);
+    }
+
+    /// <summary>Assigns a member. The old value remains possible unless the assignment certainly runs first.</summary>
+    public static void Write(Instance instance, string key, EvaluatedCall call, CallScope scope)
+    {
+        if (instance.IsPlaceholder)
+        {
+            return;
+        }
+
+        var value = call.Arguments.Last().Value;
+        var old = instance.FindMember(key) ?? Value.Unassigned;
+        var context = scope.Node.Context;
+        var isConstructing =
+            instance.Equals(context?.This)
+            && context!.Body.Method?.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor;
+        if (call.Syntax.Parent?.Parent is InitializerExpressionSyntax)
+        {
+            instance.Members[key] = value;
+        }
+        else if (scope.IsStartup)
+        {
+            var condition = scope.FullCondition.Assume(instance.CreationCondition);
+            instance.Members[key] = Union.Create([new(value, condition), new(old, condition.Not())]);
+        }
+        else if ((isConstructing || instance.Creator == scope.Node) && !scope.IsConditional)
+        {
+            instance.Members[key] = value;
+        }
+        else
+        {
+            instance.Members[key] = Union.Create([new(value, scope.Condition), new(old, Condition.True)]);
+        }
+    }
+
+    /// <summary>
+    /// Returns the storage key. Fields include their type's name, because a derived class can reuse a private name.
+    /// </summary>
+    private static string GetMemberKey(ISymbol member) =>
+        member is IPropertySymbol ? member.Name : $"{member.ContainingType.Name}.{member.Name}";
+
+    private static Value OverrideWithSetting(Value initial, Setting setting) =>
+        initial switch
+        {
+            Instance { Type.IsSource: true } nested => BindConfigurationSection(nested, setting with { IsSection = true }),
+            Constant { Content: not (null or "" or false) } or EnumMember => setting.WithDefault(initial),
+            _ => setting,
+        };
+
+    private Value ReadInitialValue(Instance instance, ISymbol member, ClosedType owner, CallScope scope)
+    {
+        var initial = EvaluateInitializer(instance, member, owner, scope);
+        if (instance.Section is { } section && member is IPropertySymbol { DeclaredAccessibility: Accessibility.Public })
+        {
+            return OverrideWithSetting(initial, section.GetChild(member.Name));
+        }
+
+        if (initial.IsUnknown && member is IPropertySymbol property && instance.Connection is not null)
+        {
+            // Entity Framework Core assigns the DbSet properties of a context.
+            var type = graph.Types.Close(property.Type, owner.Bindings);
+            return type?.Name == "DbSet" ? instance.Connection.GetClient(type) : initial;
+        }
+
+        return initial;
+    }
+
+    private Value EvaluateInitializer(Instance instance, ISymbol member, ClosedType owner, CallScope scope)
+    {
+        if (instance.IsPlaceholder && IsAssignedAnywhere(member))
+        {
+            return Value.Unknown;
+        }
+
+        if (graph.Program.GetBody(member) is not { } initializer)
+        {
+            // A positional property of a record has the value of its parameter.
+            return instance.FindMember($"{member.ContainingType.Name}.{member.Name}") ?? Value.Unknown;
+        }
+
+        var result = RunInitialization(new(initializer, instance, owner.Bindings, ValueList<Value>.Empty), instance, scope);
+        return result is AbortedResult || result == Value.Null ? Value.Unknown : result;
+    }
+
+    private void RunStaticConstructor(Instance statics, ClosedType owner, CallScope scope)
+    {
+        if (
+            owner.Symbol is INamedTypeSymbol { StaticConstructors: [var constructor] }
+            && graph.Program.GetBody(constructor) is { } body
+        )
+        {
+            RunInitialization(new(body, statics, owner.Bindings, ValueList<Value>.Empty), statics, scope);
+        }
+    }
+
+    private Value RunInitialization(CallingContext context, Instance instance, CallScope scope)
+    {
+        // The code does not run at this point, so the handlers around it do not apply.
+        var detached = scope with { StartupCondition = null, Point = null, Mode = CallMode.Callback, IsFilter = false };
+        detached = instance.IsSingleton
+            ? detached.WithMaxStrength(CallDependencyStrength.Start, SingletonInitializationReason)
+            : detached;
+        return graph.RunWithObjectLifetime(instance.IsSingleton, () => graph.EnterBody(context, detached).Result);
+    }
+
+    private bool IsAssignedAnywhere(ISymbol member) =>
+        member is not (IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null })
+        || member.ContainingType.Locations.Any(part =>
+            part.SourceTree is { } tree
+            && SyntaxNameIndex.Get(tree, graph.Program.CancellationToken).GetAssignments(member.Name).Count > 0
+        );
+
+    private bool CanChange(Instance instance, ISymbol member, Value value, CallScope scope)
+    {
+        if (member is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null })
+        {
+            return false;
+        }
+
+        // Counters change through operators and ref arguments, which the index of mutations does not cover.
+        if (value is Constant { Content: not (string or bool) } && !instance.IsFailureResult)
+        {
+            return true;
+        }
+
+        if (instance.HasEscaped && member.DeclaredAccessibility == Accessibility.Public && value is not (Instance or Function))
+        {
+            return true;
+        }
+
+        return !scope.IsStartup
+            && !instance.IsFailureResult
+            && graph.Program.GetMutations(member).Any(write => !_startupWrites.Contains(write));
+    }
+}

@@ -1,0 +1,108 @@
+using System.Globalization;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Comparisons and type tests on abstract values.</summary>
+internal static class ValueOperators
+{
+    public static Value CreateConstant(object? content, ITypeSymbol? type)
+    {
+        if (content is null || type is not { TypeKind: TypeKind.Enum })
+        {
+            return content is bool boolean ? Value.FromBoolean(boolean) : new Constant(content);
+        }
+
+        var member = type.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(field => content.Equals(field.ConstantValue));
+        return member is null ? Value.Unknown : new EnumMember(member.Name) { Number = content as int? };
+    }
+
+    /// <summary>Formats a constant as a configuration value, with null as "". Returns null for any other value.</summary>
+    public static string? FormatConstant(Value value) =>
+        value switch
+        {
+            Constant constant => Convert.ToString(constant.Content, CultureInfo.InvariantCulture),
+            EnumMember member => member.Name,
+            _ => null,
+        };
+
+    /// <summary>Applies a test to each alternative of a value.</summary>
+    public static SymbolicBoolean TestEachAlternative(Value value, Func<Value, SymbolicBoolean> test) =>
+        value is Union union
+            ? SymbolicBoolean.From(
+                new Union(new ValueList<GuardedValue>(union.Options.Select(option => option with { Value = test(option.Value) })))
+            )
+            : test(value);
+
+    public static SymbolicBoolean TestNull(Value value) => TestEachAlternative(value, static option => option switch
+            {
+                Constant constant => CreateConstantTest(constant.Content is null),
+                Setting { IsSection: false } setting => SymbolicBoolean.From(setting.CreateValueTest("")),
+                Instance instance => CreateConstantTest(instance.IsExact ? false : null),
+                MarkerValue or SymbolicBoolean or AbortedResult or OutageErrorCode => SymbolicBoolean.Undecided,
+                _ => CreateConstantTest(false),
+            });
+
+    public static SymbolicBoolean TestEqual(Value left, Value right) =>
+        TestEachAlternative(left, first => TestEachAlternative(right, second => Compare(first, second)));
+
+    public static SymbolicBoolean TestType(Value value, ClosedType? type, CallGraph graph) =>
+        TestEachAlternative(value, option => option switch
+            {
+                _ when type is null or { IsParameter: true } => SymbolicBoolean.Undecided,
+                ThrownException thrown => CreateConstantTest(OutageExceptions.IsInstanceOf(thrown, type, graph)),
+                Instance { IsExact: true, Type: { } own } => CreateConstantTest(IsSubtype(own, type)),
+                Constant { Content: null } => CreateConstantTest(false),
+                Setting or Constant when type.IsScalar => TestNull(option).Not(),
+                _ => SymbolicBoolean.Undecided,
+            });
+
+    /// <summary>Returns whether a type is a subtype of another, or null if a missing supertype makes that unknown.</summary>
+    public static bool? IsSubtype(ClosedType type, ClosedType other)
+    {
+        if (type.IsSubtypeOf(other))
+        {
+            return true;
+        }
+
+        var isComplete = other.IsSource || !(other.IsMissing || type.Supertypes.Any(supertype => supertype.IsMissing));
+        return type.IsParameter || !(isComplete || type.Supertypes.All(supertype => supertype.IsSource || supertype.IsSystem))
+            ? null
+            : false;
+    }
+
+    private static SymbolicBoolean CreateConstantTest(bool? result) => SymbolicBoolean.From(Value.FromBoolean(result));
+
+    /// <summary>
+    /// Returns true if the literal may be a secret. Conditions appear in the output, so they must omit secrets.
+    /// </summary>
+    private static bool CanBeSecret(Setting setting, string literal)
+    {
+        var isSwitch = literal.Length == 0 || bool.TryParse(literal, out _);
+        return !isSwitch
+            && (Redaction.IsSecretKey(setting.Key) || Redaction.IsLikelySecret(literal) || literal.Count(char.IsDigit) > 1);
+    }
+
+    private static SymbolicBoolean Compare(Value left, Value right) =>
+        CompareDirected(left, right) ?? CompareDirected(right, left) ?? SymbolicBoolean.Undecided;
+
+    private static SymbolicBoolean? CompareDirected(Value value, Value other) =>
+        (value, other) switch
+        {
+            (_, Constant { Content: null }) => TestNull(value),
+            (SymbolicBoolean test, Constant { Content: bool expected }) => expected ? test : test.Not(),
+            (Setting setting, Constant { Content: false }) => SymbolicBoolean.From(setting.CreateValueTest("true")).Not(),
+            (Setting setting, _) when FormatConstant(other) is { } text && !CanBeSecret(setting, text) => SymbolicBoolean.From(
+                setting.CreateValueTest(text)
+            ),
+            (Constant first, Constant second) when first.Content?.GetType() == second.Content!.GetType() => CreateConstantTest(
+                first == second
+            ),
+            (EnumMember first, EnumMember second) => CreateConstantTest(first == second),
+            (TypeValue first, TypeValue second) when !first.Type.IsParameter && !second.Type.IsParameter => CreateConstantTest(
+                first.Type.Matches(second.Type)
+            ),
+            (OutageErrorCode, Constant or EnumMember) => CreateConstantTest(OutageExceptions.IsOutageErrorCode(other)),
+            (RequestProperty property, Constant { Content: string text }) => property.CreateTest(RequestComparison.Equal, text),
+            _ => null,
+        };
+}

@@ -1,0 +1,286 @@
+namespace SpofAnalyzers.Flow;
+
+// Configuration reads, environment variables, and members that pass a value through.
+internal sealed partial class AddressTracer
+{
+    /// <summary>Returns the configuration section of an operation: "" for the root, or null if it is unknown.</summary>
+    public string? ResolveSection(IOperation operation) =>
+        _walk.Follow(() => ResolveUnwrappedSection(operation.UnwrapConversions()), null);
+
+    private string? ResolveUnwrappedSection(IOperation operation)
+    {
+        switch (operation)
+        {
+            case IInvocationOperation { TargetMethod.Name: "GetSection" or "GetRequiredSection" } call
+                when GetReceiver(call) is { } receiver:
+                return ResolveSection(receiver) is { } parent && ResolveKeyArgument(call) is { } name
+                    ? ConfigurationApi.CombineKeys(parent, name)
+                    : null;
+            case IInvocationOperation { TargetMethod.Name: "GetRequiredService" or "GetService" or "Build" }:
+                return "";
+            case IConditionalAccessOperation access:
+                return ResolveSection(access.WhenNotNull);
+            case IConditionalAccessInstanceOperation instance:
+                return instance.GetConditionalAccessReceiver() is { } accessed ? ResolveSection(accessed) : null;
+            case ICoalesceOperation coalesce:
+                return ResolveSection(coalesce.Value);
+            case ILocalReferenceOperation local:
+                return LocalWrites.GetSingleValue(local) is { } written
+                    ? ResolveSection(written)
+                    : GetRootUnlessSection(local.Type);
+            case IFieldReferenceOperation field:
+                return
+                    FindSingleAssignedValue(field.Field) is { } value
+                    && value.UnwrapConversions() is not IParameterReferenceOperation
+                    ? ResolveSection(value)
+                    : GetRootUnlessSection(field.Type);
+            case IParameterReferenceOperation parameter:
+                return
+                    FindArgumentValue(parameter.Parameter) is { } passed
+                    && ConfigurationApi.IsConfiguration(passed.UnwrapConversions().Type)
+                    ? ResolveSection(passed)
+                    : GetRootUnlessSection(parameter.Type);
+            case IPropertyReferenceOperation property:
+                return GetRootUnlessSection(property.Type);
+            default:
+                return null;
+        }
+    }
+
+    /// <summary>Returns "" (the root) for an untraced configuration object, or null for an untraced section.</summary>
+    private static string? GetRootUnlessSection(ITypeSymbol? type) =>
+        ConfigurationApi.IsConfiguration(type) && !ConfigurationApi.IsSection(type) ? "" : null;
+
+    private AddressFact TraceProperty(IPropertyReferenceOperation property)
+    {
+        if (property.Arguments.Length == 1 && property.Instance is { } indexed && ConfigurationApi.IsConfiguration(indexed.Type))
+        {
+            return ResolveSection(indexed) is { } section && ResolveConstantString(property.Arguments[0].Value) is { } key
+                ? CreateConfigurationAddress(ConfigurationApi.CombineKeys(section, key), property)
+                : CreateUnknownAddress("the configuration key is computed at run time", property);
+        }
+
+        switch (property.Property.Name)
+        {
+            case "Value" when property.Instance is { } instance && ConfigurationApi.IsConfiguration(instance.Type):
+                return ResolveSection(instance) is { Length: > 0 } own
+                    ? CreateConfigurationAddress(own, property)
+                    : CreateUnknownAddress("the configuration key is computed at run time", property);
+            case "AbsoluteUri" or "OriginalString" when property.Instance is { Type.Name: "Uri" } uri:
+                return TraceValue(uri);
+            case "Uri" when property.Instance is { Type.Name: "UriBuilder" } builder:
+                return TraceValue(builder);
+            case "ConnectionString" when property.Instance is { } builder && IsConnectionStringBuilder(builder.Type):
+                return TraceValue(builder);
+        }
+
+        if (TraceOptionsProperty(property) is { } option)
+        {
+            return option;
+        }
+
+        if (FindGetterReturnValue(property.Property) is { } body)
+        {
+            AddToPath(property.Property);
+            return TraceValue(body);
+        }
+
+        if (FindSingleAssignedValue(property.Property) is { } written)
+        {
+            AddToPath(property.Property);
+            return TraceValue(written);
+        }
+
+        if (FindPositionalRecordParameter(property.Property) is { } parameter && FindArgumentValue(parameter) is { } passed)
+        {
+            AddToPath(property.Property);
+            return TraceValue(passed);
+        }
+
+        return CreateUnknownAddress("the property '" + property.Property.Name + "' is set elsewhere", property);
+    }
+
+    /// <summary>Returns the positional record parameter that declares the property, or null.</summary>
+    private static IParameterSymbol? FindPositionalRecordParameter(IPropertySymbol property) =>
+        !property.ContainingType.IsRecord
+            ? null
+            : property
+                .OriginalDefinition.ContainingType.InstanceConstructors.SelectMany(c => c.Parameters)
+                .FirstOrDefault(p =>
+                    p.Name == property.Name && p.Locations.Intersect(property.OriginalDefinition.Locations).Any()
+                );
+
+    private AddressFact TraceInvocation(IInvocationOperation call)
+    {
+        var method = call.TargetMethod;
+        switch (method.Name)
+        {
+            case "GetConnectionString" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
+                return ResolveSection(receiver) is { } section && ResolveKeyArgument(call) is { } name
+                    ? CreateConfigurationAddress(
+                        ConfigurationApi.CombineKeys(section, ConfigurationKey.ConnectionStringsPrefix + name),
+                        call
+                    )
+                    : CreateUnknownAddress("the connection string name is computed at run time", call);
+            case "GetValue" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
+                return ResolveSection(receiver) is { } parent && ResolveKeyArgument(call) is { } key
+                    ? ApplyDefaultValueArgument(CreateConfigurationAddress(ConfigurationApi.CombineKeys(parent, key), call), call)
+                    : CreateUnknownAddress("the configuration key is computed at run time", call);
+            case "Get" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
+                return ResolveSection(receiver) is { Length: > 0 } own
+                    ? CreateConfigurationAddress(own, call)
+                    : CreateUnknownAddress("the configuration key is computed at run time", call);
+            case "GetEnvironmentVariable" when method.ContainingType.Name == "Environment":
+                return call.Arguments.Length > 0 && ResolveConstantString(call.Arguments[0].Value) is { } variable
+                    ? new AddressFact
+                    {
+                        Source = AddressSource.EnvironmentVariable,
+                        Key = variable,
+                        Location = call.Syntax.GetLocation(),
+                    }
+                    : CreateUnknownAddress("the environment variable name is computed at run time", call);
+            case "Select"
+                when call.Arguments is [var items, var selector]
+                    && ObjectPropertyValues.GetLambda(selector.Value)
+                        is {
+                            Body.Operations: [
+                                IReturnOperation
+                                {
+                                    ReturnedValue: IObjectCreationOperation
+                                    {
+                                        Arguments: [{ Value: IParameterReferenceOperation }, ..]
+                                    }
+                                },
+                            ]
+                        }:
+                return TraceValue(items.Value);
+            case "ToArray" or "ToList" or "AsEnumerable" when GetReceiver(call) is { } list:
+                return TraceValue(list);
+            case "Split"
+            or "ToString"
+            or "Trim"
+            or "TrimEnd"
+            or "TrimStart"
+            or "ToLowerInvariant"
+            or "ToLower" when call.Instance is { } instance:
+                return TraceValue(instance);
+            case "Parse"
+            or "ParseMultiple"
+                when method.ContainingType.Name is "IPAddress" or "IPEndPoint" or "AmqpTcpEndpoint" && call.Arguments.Length > 0:
+                return TraceValue(call.Arguments[0].Value);
+            case "Join"
+                when method.ContainingType.SpecialType == SpecialType.System_String
+                    && call.Arguments[0].Value.ConstantValue.Value is "/" or '/'
+                    && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [_, var start, _, ..] }
+                    && SourceOperations.Get(_context).GetOperation(start.Expression, _cancellationToken) is { } first:
+                return TracePartiallyConstantString("", first, call);
+            case "Format" or "Concat" when method.ContainingType.SpecialType == SpecialType.System_String:
+                return TraceFormatOrConcat(call);
+        }
+
+        var result = TraceSourceMethod(call);
+        return result.Source == AddressSource.Unknown ? TraceRequiredValueHelper(call) ?? result : result;
+    }
+
+    /// <summary>Traces helpers such as <c>GetRequiredValue</c> by name, because they are usually in a shared project.</summary>
+    private AddressFact? TraceRequiredValueHelper(IInvocationOperation call)
+    {
+        var prefix = call.TargetMethod.Name switch
+        {
+            "GetRequiredConnectionString" => ConfigurationKey.ConnectionStringsPrefix,
+            "GetRequiredValue" or "GetRequired" => "",
+            _ => null,
+        };
+        return
+            prefix is not null
+            && GetReceiver(call) is { } receiver
+            && ConfigurationApi.IsConfiguration(receiver.Type)
+            && ResolveSection(receiver) is { } section
+            && ResolveKeyArgument(call) is { } name
+            ? CreateConfigurationAddress(ConfigurationApi.CombineKeys(section, prefix + name), call)
+            : null;
+    }
+
+    /// <summary>Traces the value of a method with a single return, substituting the arguments for its parameters.</summary>
+    private AddressFact TraceSourceMethod(IInvocationOperation call)
+    {
+        if (BindArgumentsAndGetReturnValue(call) is not { } body)
+        {
+            return CreateUnknownAddress("the value is the result of '" + call.TargetMethod.Name + "'", call);
+        }
+
+        AddToPath(call.TargetMethod);
+        return TraceValue(body);
+    }
+
+    /// <summary>
+    /// Maps the called method's parameters to the arguments and returns its return expression. Returns null if the method can be
+    /// overridden or does not have exactly one return.
+    /// </summary>
+    private IOperation? BindArgumentsAndGetReturnValue(IInvocationOperation call)
+    {
+        var method = (call.TargetMethod.ReducedFrom ?? call.TargetMethod).OriginalDefinition;
+        if (
+            method.IsVirtual
+            || method.IsAbstract
+            || method.IsOverride
+            || MemberWrites.Get(_context).GetSingleReturnValue(method, _cancellationToken) is not { } body
+        )
+        {
+            return null;
+        }
+
+        foreach (var argument in call.Arguments)
+        {
+            if (argument.Parameter is { } parameter && parameter.Ordinal < method.Parameters.Length)
+            {
+                _arguments[method.Parameters[parameter.Ordinal]] = argument.Value;
+            }
+        }
+
+        if (call.Instance is { } instance && method.GetReceiverParameter() is { } extended)
+        {
+            _arguments[extended] = instance;
+        }
+
+        return body;
+    }
+
+    private AddressFact ApplyDefaultValueArgument(AddressFact fact, IInvocationOperation call)
+    {
+        var fallback = call.Arguments.FirstOrDefault(a =>
+            a.Parameter?.Name == "defaultValue" && a.ArgumentKind != ArgumentKind.DefaultValue
+        );
+        return fallback is null ? fact : ApplyFallback(fact, fallback.Value);
+    }
+
+    private IOperation? FindGetterReturnValue(IPropertySymbol property) =>
+        property.IsVirtual || property.IsAbstract || property.IsOverride
+            ? null
+            : MemberWrites.Get(_context).GetSingleReturnValue(property.OriginalDefinition, _cancellationToken);
+
+    /// <summary>Returns the receiver of an instance method or extension method call.</summary>
+    private static IOperation? GetReceiver(IInvocationOperation call) => call.GetReceiver()?.UnwrapConversions();
+
+    /// <summary>Returns the constant value of the first string argument, which is the key or name, or null.</summary>
+    private string? ResolveKeyArgument(IInvocationOperation call)
+    {
+        foreach (var argument in call.Arguments)
+        {
+            if (argument.Parameter?.Type.SpecialType == SpecialType.System_String)
+            {
+                return ResolveConstantString(argument.Value);
+            }
+        }
+
+        return null;
+    }
+
+    private static AddressFact CreateConfigurationAddress(string key, IOperation at) =>
+        new()
+        {
+            Source = AddressSource.ConfigurationKey,
+            Key = key,
+            Location = at.Syntax.GetLocation(),
+        };
+}

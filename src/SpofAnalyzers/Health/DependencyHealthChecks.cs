@@ -1,0 +1,79 @@
+namespace SpofAnalyzers.Health;
+
+/// <summary>Finds health checks that call an external dependency.</summary>
+internal static class DependencyHealthChecks
+{
+    /// <summary>The methods of health check packages that inspect only the local process, or only display results.</summary>
+    private static readonly string[] LocalHealthCheckMethods =
+    [
+        "AddPrivateMemoryHealthCheck",
+        "AddWorkingSetHealthCheck",
+        "AddVirtualMemorySizeHealthCheck",
+        "AddProcessHealthCheck",
+        "AddProcessAllocatedMemoryHealthCheck",
+        "AddDiskStorageHealthCheck",
+        "AddWindowsServiceHealthCheck",
+        "AddFolder",
+        "AddFile",
+        "AddApplicationStatus",
+        "AddSystemInfo",
+        "AddHangfire",
+    ];
+
+    /// <summary>
+    /// Returns the first registered check that calls an external dependency and can make the overall status unhealthy, or null. A
+    /// check whose failure status is <c>Degraded</c> is ignored.
+    /// </summary>
+    public static IInvocationOperation? FindFirst(FactContext context, CancellationToken cancellationToken)
+    {
+        foreach (var tree in context.Compilation.SyntaxTrees)
+        {
+            // Checks are chained to AddHealthChecks, or added to a builder parameter whose type is named in the file.
+            var summary = FileWordFilter.Get(tree, cancellationToken);
+            if (!summary.MayMention("AddHealthChecks") && !summary.MayMention("IHealthChecksBuilder"))
+            {
+                continue;
+            }
+
+            var names = SyntaxNameIndex.Get(tree, cancellationToken);
+            foreach (
+                var call in names
+                    .CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal))
+                    .SelectMany(names.GetCalls)
+                    .OrderBy(c => c.SpanStart)
+            )
+            {
+                if (
+                    context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation
+                    && IsFailingDependencyCheck(operation)
+                    && !DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+                )
+                {
+                    return operation;
+                }
+            }
+        }
+
+        return null;
+    }
+
+    private static bool IsFailingDependencyCheck(IInvocationOperation call)
+    {
+        var method = call.TargetMethod;
+        return method.IsExtensionOn("IHealthChecksBuilder")
+            && (
+                method.Name == "AddDbContextCheck"
+                || (
+                    method.ContainingAssembly.Name.StartsWith("HealthChecks.", StringComparison.Ordinal)
+                    && !LocalHealthCheckMethods.Contains(method.Name)
+                )
+            )
+            && !MayBeDegraded(call.Arguments.FindArgument("failureStatus"));
+    }
+
+    /// <summary>Returns true unless the failure status is omitted, null or <c>Unhealthy</c>.</summary>
+    private static bool MayBeDegraded(IOperation? status) =>
+        status?.UnwrapConversions() is { } value
+        && value.ConstantValue is not { HasValue: true, Value: null }
+        && value is not IFieldReferenceOperation { Field.Name: "Unhealthy" };
+}

@@ -1,0 +1,48 @@
+namespace SpofAnalyzers.Resilience;
+
+/// <summary>
+/// Detects, by name only, whether a program ends some calls before the client timeout: with an expiring token, a request timeout or
+/// a command timeout. The affected calls are not identified, so all client timeouts then become upper bounds.
+/// </summary>
+internal static class CustomDeadlines
+{
+    private static readonly string[] DeadlineMethodNames =
+    [
+        "CancelAfter",
+        "AddRequestTimeouts",
+        "WithRequestTimeout",
+        "SetCommandTimeout",
+    ];
+
+    /// <summary>The identifiers that can give a gRPC call a deadline. By default, a gRPC call has none.</summary>
+    private static readonly string[] GrpcDeadlineNames =
+    [
+        "deadline",
+        "Deadline",
+        "CallOptions",
+        "EnableCallContextPropagation",
+        "AddInterceptor",
+        "Intercept",
+    ];
+
+    public static bool MayExistIn(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
+        trees.Any(t => MayExistIn(t, cancellationToken));
+
+    /// <summary>Returns true if some gRPC calls may have a deadline.</summary>
+    public static bool MayExistForGrpcIn(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
+        trees.Any(t =>
+            FileWordFilter.Get(t, cancellationToken) is var summary && Array.Exists(GrpcDeadlineNames, summary.MayMention)
+        );
+
+    private static bool MayExistIn(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
+        return Array.Exists(DeadlineMethodNames, c => names.GetCalls(c).Count > 0)
+            || names.GetObjectCreations("CancellationTokenSource").Any(c => c.ArgumentList?.Arguments.Count > 0)
+            || names.GetAssignments("CommandTimeout").Count > 0
+            || FileWordFilter.Get(tree, cancellationToken).MayMention("commandTimeout")
+            || names
+                .GetCalls("WaitAsync")
+                .Any(c => c.Expression is MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax });
+    }
+}

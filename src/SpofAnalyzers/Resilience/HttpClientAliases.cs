@@ -1,0 +1,52 @@
+namespace SpofAnalyzers.Resilience;
+
+/// <summary>
+/// Finds the global aliases and subclasses of <c>HttpClient</c>, through which a file can use the type without naming it. Matching
+/// is by syntax only, so it can include unrelated types.
+/// </summary>
+internal sealed class HttpClientAliases
+{
+    private const string HttpClientTypeName = "HttpClient";
+
+    private readonly HashSet<string> _aliases = new(StringComparer.Ordinal);
+
+    private HttpClientAliases(FactContext context, CancellationToken cancellationToken)
+    {
+        foreach (
+            var tree in context
+                .Sources.ReferencedCompilations.Append(context.Compilation)
+                .SelectMany(c => c.SyntaxTrees)
+                .Where(t => FileWordFilter.Get(t, cancellationToken).MayMention(HttpClientTypeName))
+        )
+        {
+            foreach (
+                var node in tree.GetRoot(cancellationToken)
+                    .DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax)
+            )
+            {
+                if (
+                    node is UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias, Name: { } target } directive
+                    && directive.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword)
+                    && SyntaxNameIndex.GetSimpleName(target) == HttpClientTypeName
+                )
+                {
+                    _aliases.Add(alias);
+                }
+
+                HasSubclass |=
+                    node is TypeDeclarationSyntax { BaseList: { } list }
+                    && list.Types.Any(t => SyntaxNameIndex.GetSimpleName(t.Type) == HttpClientTypeName);
+            }
+        }
+    }
+
+    /// <summary>True if any file may use <c>HttpClient</c> without naming it.</summary>
+    public bool HasAliasOrSubclass => HasSubclass || _aliases.Count > 0;
+
+    private bool HasSubclass { get; }
+
+    public static HttpClientAliases Get(FactContext context, CancellationToken cancellationToken) =>
+        context.GetOrCreate(c => new HttpClientAliases(c, cancellationToken));
+
+    public bool IsAlias(string name) => _aliases.Contains(name);
+}

@@ -1,0 +1,136 @@
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// Runs catalog rules in the compiler and the IDE. One analyzer hosts many rules, so each operation is looked up once by name,
+/// regardless of the number of rules.
+/// </summary>
+public abstract class CatalogAnalyzer : SpofAnalyzer
+{
+    private readonly CodeRule[] _rules;
+
+    private protected CatalogAnalyzer(IEnumerable<CodeRule> rules)
+    {
+        _rules = [.. rules];
+        SupportedDiagnostics = _rules.Select(r => r.Descriptor).Distinct().ToImmutableArray();
+    }
+
+    public sealed override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; }
+
+    private protected sealed override void RegisterActions(CompilationStartAnalysisContext context, FactContext facts)
+    {
+        var rules = _rules.Where(r => r.AppliesTo(facts) && r.HasTriggerAssembly(facts)).ToArray();
+        foreach (var rule in rules.OfType<FactRule>())
+        {
+            context.RegisterOperationAction(
+                c => Report(rule.AnalyzeOperation(c.Operation, facts, c.CancellationToken), facts, c.ReportDiagnostic),
+                OperationKind.Invocation,
+                OperationKind.ObjectCreation,
+                OperationKind.SimpleAssignment
+            );
+            context.RegisterSymbolAction(
+                c => Report(rule.AnalyzeType((INamedTypeSymbol)c.Symbol, facts, c.CancellationToken), facts, c.ReportDiagnostic),
+                SymbolKind.NamedType
+            );
+        }
+
+        var table = new RuleTable(rules, facts.Options.Models);
+        if (table.HasCallRules)
+        {
+            context.RegisterOperationAction(
+                c => AnalyzeOperation(c, table.GetRulesForCall(((IInvocationOperation)c.Operation).TargetMethod.Name), facts),
+                OperationKind.Invocation
+            );
+        }
+
+        if (table.HasCreationRules)
+        {
+            context.RegisterOperationAction(
+                c => AnalyzeOperation(c, c.Operation.Type is { } type ? table.GetRulesForCreation(type.Name) : [], facts),
+                OperationKind.ObjectCreation
+            );
+        }
+
+        if (table.HasAssignmentRules)
+        {
+            context.RegisterOperationAction(
+                c =>
+                    AnalyzeOperation(
+                        c,
+                        ((ISimpleAssignmentOperation)c.Operation).Target is IMemberReferenceOperation target
+                            ? table.GetRulesForAssignment(target.Member.Name)
+                            : [],
+                        facts
+                    ),
+                OperationKind.SimpleAssignment
+            );
+        }
+
+        if (table.HasTypeRules)
+        {
+            context.RegisterSymbolAction(
+                c =>
+                {
+                    if (c.Symbol is INamedTypeSymbol { TypeKind: TypeKind.Class } type)
+                    {
+                        Report(
+                            table.GetRulesForType(type).Select(r => r.AnalyzeType(type, facts, c.CancellationToken)),
+                            facts,
+                            c.ReportDiagnostic
+                        );
+                    }
+                },
+                SymbolKind.NamedType
+            );
+        }
+
+        if (table.SettingsRules.Count > 0)
+        {
+            context.RegisterAdditionalFileAction(c =>
+                Report(
+                    table.SettingsRules.SelectMany(r => r.AnalyzeSettings(c.AdditionalFile.Path, facts)),
+                    facts,
+                    c.ReportDiagnostic
+                )
+            );
+        }
+    }
+
+    private static void AnalyzeOperation(OperationAnalysisContext context, OperationRule[] rules, FactContext facts)
+    {
+        if (rules.Length > 0)
+        {
+            Report(
+                rules.Select(r => r.AnalyzeOperation(context.Operation, facts, context.CancellationToken)),
+                facts,
+                context.ReportDiagnostic
+            );
+        }
+    }
+
+    private static void Report(IEnumerable<RuleFinding?> findings, FactContext facts, Action<Diagnostic> report)
+    {
+        foreach (var finding in findings)
+        {
+            if (finding?.RelocateInto(facts.Compilation) is { DependsOnDeployment: false } own)
+            {
+                report(own.ToDiagnostic(facts.Compilation));
+            }
+        }
+    }
+}
+
+/// <summary>Runs the default rules that follow values and calls through the whole program.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class FactRulesAnalyzer()
+    : CatalogAnalyzer(RuleCatalog.All.Where(r => r is FactRule && r.Descriptor.IsEnabledByDefault));
+
+/// <summary>Runs the default rules that <see cref="FactRulesAnalyzer"/> does not run.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class DefaultRulesAnalyzer()
+    : CatalogAnalyzer(RuleCatalog.All.Where(r => r is not FactRule && r.Descriptor.IsEnabledByDefault));
+
+/// <summary>Runs the rules that are disabled by default. The compiler skips this analyzer unless one of them is enabled.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class OptInRulesAnalyzer() : CatalogAnalyzer(RuleCatalog.All.Where(r => !r.Descriptor.IsEnabledByDefault));

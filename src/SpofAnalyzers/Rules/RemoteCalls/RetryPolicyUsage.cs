@@ -1,0 +1,152 @@
+using SpofAnalyzers.Clients;
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Describes how a Polly policy or pipeline is used, as far as the code near its definition shows.</summary>
+/// <param name="IsKnown">True if the code that executes the policy, or the client that receives it, was found.</param>
+/// <param name="IsBackground">True if it runs outside of requests: in a hosted service, in a consumer or during startup.</param>
+/// <param name="IsBounded">True if a circuit breaker or a timeout may wrap the same calls.</param>
+/// <param name="ClientName">The name of the client that receives the policy, or null if there is none.</param>
+internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool IsBounded, string? ClientName)
+{
+    private static readonly string[] BackgroundWorkerInterfaceNames =
+    [
+        "IHostedService",
+        .. MessageConsumers.Interfaces,
+        "ICapSubscribe",
+        "IJob",
+        "IInvocable",
+    ];
+
+    public static RetryPolicyUsage AnalyzePolicy(IOperation policy, FactContext context, CancellationToken cancellationToken) =>
+        Classify(
+            new FlowSearch<IOperation>([policy], p => GetNextUse(p, context, cancellationToken)).GetLeaves().FirstOrDefault()
+                ?? policy,
+            context,
+            cancellationToken
+        );
+
+    /// <summary>Returns true if the operation runs outside of request handling.</summary>
+    public static bool IsInBackground(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        IsBackgroundType(operation.GetEnclosingSymbol()?.ContainingType)
+        || CodePhase.GetPhase(operation, context, cancellationToken) != UsePhase.Request;
+
+    /// <summary>
+    /// Returns the first read of the local that stores the policy, or the only call of the method that returns it.
+    /// </summary>
+    private static IEnumerable<IOperation> GetNextUse(IOperation policy, FactContext context, CancellationToken cancellationToken)
+    {
+        var outermost = GetOutermostWrapper(policy);
+        var uses = MayBeBounded(outermost, context, cancellationToken)
+            ? null
+            : ValueFlow.GetDestinations(outermost, context, cancellationToken);
+        return uses is [_] or [ILocalReferenceOperation, ..] ? [uses[0]] : [];
+    }
+
+    private static RetryPolicyUsage Classify(IOperation policy, FactContext context, CancellationToken cancellationToken)
+    {
+        var outermost = GetOutermostWrapper(policy);
+        if (MayBeBounded(outermost, context, cancellationToken))
+        {
+            return new(true, false, true, null);
+        }
+
+        switch (outermost.GetParentSkippingConversions())
+        {
+            case IInvocationOperation { TargetMethod: { Name: var name } } execution
+                when name.StartsWith("Execute", StringComparison.Ordinal):
+                return new(true, IsInBackground(execution, context, cancellationToken), false, null);
+            case IArgumentOperation { Parent: IInvocationOperation receiver }:
+                return ClassifyByReceivingCall(receiver, context, cancellationToken);
+            case IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation lambda } }:
+                return lambda.GetReceivingCall() is { } receivingCall
+                    ? ClassifyByReceivingCall(receivingCall, context, cancellationToken)
+                    : CreateUnknownUsage(policy);
+            case IExpressionStatementOperation when FindEnclosingLambda(outermost)?.GetReceivingCall() is { } configuringCall:
+                return ClassifyByReceivingCall(configuringCall, context, cancellationToken);
+            default:
+                return CreateUnknownUsage(policy);
+        }
+    }
+
+    private static RetryPolicyUsage ClassifyByReceivingCall(
+        IInvocationOperation receiver,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!ResilienceCalls.IsResilienceExtensionCall(receiver, context))
+        {
+            return CreateUnknownUsage(receiver);
+        }
+
+        var client = HttpFacts.GetAllClients(context, cancellationToken).GetClientsWithHandler(receiver).FirstOrDefault();
+        var isBackground =
+            client is { Calls.Count: > 0 }
+            && client.Calls.All(c =>
+                CallTimeouts.GetInvocation(c, context, cancellationToken) is { } call
+                && IsInBackground(call, context, cancellationToken)
+            );
+        return new(true, isBackground, client?.Resilience.HasCircuitBreaker == true, client?.Name);
+    }
+
+    /// <summary>
+    /// Creates the usage of a policy whose caller is unknown. It counts as background work only if it is defined in a background
+    /// worker type.
+    /// </summary>
+    private static RetryPolicyUsage CreateUnknownUsage(IOperation policy) =>
+        new(false, IsBackgroundType(policy.GetEnclosingSymbol()?.ContainingType), false, null);
+
+    private static bool IsBackgroundType(INamedTypeSymbol? type) =>
+        CodePhase.IsHostedService(type)
+        || type?.AllInterfaces.Any(i => Array.IndexOf(BackgroundWorkerInterfaceNames, i.Name) >= 0) == true;
+
+    /// <summary>Returns the outermost Polly call that wraps, converts or names the policy, or else the policy itself.</summary>
+    private static IOperation GetOutermostWrapper(IOperation policy)
+    {
+        var current = policy;
+        while (true)
+        {
+            var user = current.GetParentSkippingConversions();
+            while (user is IArrayInitializerOperation or IArrayCreationOperation)
+            {
+                user = user.GetParentSkippingConversions();
+            }
+
+            var wrapper = user is IArgumentOperation { Parent: IInvocationOperation receivingCall }
+                ? receivingCall
+                : user as IInvocationOperation;
+            if (
+                wrapper is null
+                || !wrapper.TargetMethod.ContainingType.IsInNamespace("Polly")
+                || !(
+                    wrapper.TargetMethod.Name.StartsWith("Wrap", StringComparison.Ordinal)
+                    || wrapper.TargetMethod.Name.StartsWith("As", StringComparison.Ordinal)
+                    || wrapper.TargetMethod.Name == "WithPolicyKey"
+                )
+            )
+            {
+                return current;
+            }
+
+            current = wrapper;
+        }
+    }
+
+    private static bool MayBeBounded(IOperation outermost, FactContext context, CancellationToken cancellationToken) =>
+        outermost is IInvocationOperation { TargetMethod.Name: var name }
+        && name.StartsWith("Wrap", StringComparison.Ordinal)
+        && PolicyReader.Read(outermost, context, cancellationToken) is not { HasCircuitBreaker: false, HasTimeout: false };
+
+    private static IAnonymousFunctionOperation? FindEnclosingLambda(IOperation operation)
+    {
+        var ancestor = operation.Parent;
+        while (ancestor is not null and not IAnonymousFunctionOperation)
+        {
+            ancestor = ancestor.Parent;
+        }
+
+        return ancestor as IAnonymousFunctionOperation;
+    }
+}

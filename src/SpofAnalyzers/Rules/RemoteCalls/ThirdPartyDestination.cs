@@ -1,0 +1,71 @@
+using SpofAnalyzers.Clients;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Represents the third party that a client call is sent to.</summary>
+/// <param name="Host">The host, or null if the third party was inferred from a client name or a configuration key.</param>
+/// <param name="Category">The category, such as <c>payments</c> or <c>identity</c>, or null for an unknown public host.</param>
+/// <param name="Description">The text that identifies the third party in messages.</param>
+internal sealed record ThirdPartyDestination(string? Host, string? Category, string Description)
+{
+    /// <summary>Returns the third party of a call, or null if the target is local, internal, telemetry or unknown.</summary>
+    public static ThirdPartyDestination? FindForCall(ClientFact client, ClientCallSite call, FactContext context)
+    {
+        var address = call.GetEffectiveAddress(client);
+        switch (address.Source)
+        {
+            case AddressSource.ServiceDiscovery:
+                return null;
+            case AddressSource.Literal:
+                return FromAddress(address.Text, context);
+        }
+
+        // Configuration values take precedence over the default value in code.
+        var configuredValues = address is { Source: AddressSource.ConfigurationKey, Key: { } setting }
+            ? context.Configuration.GetValues(setting)
+            : [];
+        foreach (var text in configuredValues.Select(s => s.Value).Append(address.Text ?? ""))
+        {
+            if (ParseSingleUriEndpoint(text) is not null)
+            {
+                return FromAddress(text, context);
+            }
+        }
+
+        return (address.Key is { } key ? FromBrandInName(key) : null) ?? FromBrandInName(client.Name);
+    }
+
+    private static ThirdPartyDestination? FromAddress(string? address, FactContext context)
+    {
+        if (
+            address is null
+            || ParseSingleUriEndpoint(address) is not { } endpoint
+            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, endpoint.Host)
+        )
+        {
+            return null;
+        }
+
+        var classification = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
+        return classification switch
+        {
+            { Category: KnownHosts.TelemetryCategory } => null,
+            { Class: HostClass.Saas, Category: { } category } => new(endpoint.Host, category, $"'{endpoint.Host}' ({category})"),
+            { Class: HostClass.PublicName } when !HostOwner.IsLikelyOwnHost(endpoint.Host, context) => new(
+                endpoint.Host,
+                null,
+                $"'{endpoint.Host}'"
+            ),
+            _ => null,
+        };
+    }
+
+    private static ThirdPartyDestination? FromBrandInName(string name) =>
+        ThirdPartyBrands.FindInName(name) is var (brand, category) ? new(null, category, $"{brand} ({category})") : null;
+
+    private static ParsedEndpoint? ParseSingleUriEndpoint(string text)
+    {
+        var parsed = EndpointParser.Parse(text);
+        return parsed is { Form: AddressForm.Uri, Endpoints.Count: 1 } ? parsed.Endpoints[0] : null;
+    }
+}

@@ -1,0 +1,90 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Recognizes paths under the application's own folder.</summary>
+internal static class ApplicationFolderPaths
+{
+    /// <summary>The words that identify temporary files and folders, which are safe to lose.</summary>
+    private static readonly string[] TemporaryPathWords =
+    [
+        "temp",
+        "temporary",
+        "tmp",
+        "log",
+        "logging",
+        "logfile",
+        "cache",
+        "cached",
+        "thumb",
+        "thumbnail",
+        "dump",
+        "trace",
+        "health",
+        "healthy",
+    ];
+
+    /// <summary>The names of the folders that conventionally hold durable data.</summary>
+    private static readonly string[] DurableFolderNames = ["uploads", "upload", "App_Data", "wwwroot"];
+
+    /// <summary>Describes the root of a path under the application's folder. Returns null for other or temporary paths.</summary>
+    public static string? DescribeApplicationRoot(IOperation path, FactContext context, CancellationToken cancellationToken)
+    {
+        if (ValueFlow.SplitPath(path, context, cancellationToken) is not [_, ..] parts || parts.Any(IsTemporaryPathSegment))
+        {
+            return null;
+        }
+
+        return parts[0] switch
+        {
+            IPropertyReferenceOperation
+            {
+                Property: { Name: "ContentRootPath" or "WebRootPath" or "BaseDirectory" or "CurrentDirectory" } property
+            } when IsDeclaredInMetadata(property) => property.Name,
+            IInvocationOperation { TargetMethod: { Name: "GetCurrentDirectory", ContainingType.Name: "Directory" } method } =>
+                method.Name,
+            { ConstantValue: { HasValue: true, Value: string text } } => DurableFolderNames.FirstOrDefault(k =>
+                StartsWithFolder(text, k)
+            ),
+            _ => null,
+        };
+    }
+
+    /// <summary>
+    /// Returns the constant start of a path, relative to the application's folder. It is empty if no part is constant.
+    /// </summary>
+    public static string GetRelativePath(IOperation path, FactContext context, CancellationToken cancellationToken)
+    {
+        var folders = ValueFlow
+            .SplitPath(path, context, cancellationToken)!
+            .Select(part =>
+                part is IPropertyReferenceOperation { Property.Name: "WebRootPath" }
+                    ? "wwwroot"
+                    : part.ConstantValue.Value as string
+            )
+            .Where((folder, index) => index > 0 || folder is not null)
+            .TakeWhile(folder => folder is not null);
+        return string.Join("/", folders).TrimStart('/');
+    }
+
+    private static bool IsTemporaryPathSegment(IOperation part)
+    {
+        var text = part switch
+        {
+            { ConstantValue: { HasValue: true, Value: string constant } } => constant,
+            IMemberReferenceOperation member => member.Member.Name,
+            IInvocationOperation call => call.TargetMethod.Name,
+            ILocalReferenceOperation local => local.Local.Name,
+            IParameterReferenceOperation parameter => parameter.Parameter.Name,
+            _ => "",
+        };
+        return NameTokenizer.SplitIntoWords(text).Any(word => TemporaryPathWords.Contains(word.TrimEnd('s')));
+    }
+
+    private static bool StartsWithFolder(string path, string folder)
+    {
+        var start = path.StartsWith("./", StringComparison.Ordinal) ? 2 : 0;
+        return string.Compare(path, start, folder, 0, folder.Length, StringComparison.OrdinalIgnoreCase) == 0
+            && (path.Length == start + folder.Length || path[start + folder.Length] is '/' or '\\');
+    }
+
+    private static bool IsDeclaredInMetadata(IPropertySymbol property) => !property.Locations.Any(l => l.IsInSource);
+}

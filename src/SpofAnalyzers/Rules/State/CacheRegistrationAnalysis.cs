@@ -1,0 +1,147 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Determines which distributed caches a compilation registers.</summary>
+internal static class CacheRegistrationAnalysis
+{
+    public const string SessionExtensionsTypeName = "SessionServiceCollectionExtensions";
+    public const string MemoryCacheExtensionsTypeName = "MemoryCacheServiceCollectionExtensions";
+
+    /// <summary>The cache registration methods that add no <c>IDistributedCache</c>, or only the in-memory one.</summary>
+    private static readonly HashSet<string> NonSharedCacheMethodNames = new(StringComparer.Ordinal)
+    {
+        "AddMemoryCache",
+        "AddDistributedMemoryCache",
+        "AddOutputCache",
+        "AddHybridCache",
+        "AddFusionCache",
+        "AddResponseCaching",
+        "AddInMemoryTokenCaches",
+        "AddDistributedTokenCaches",
+        "AddLazyCache",
+    };
+
+    /// <summary>The methods that register the in-memory distributed cache, the explicit one first.</summary>
+    private static readonly string[] MemoryCacheRegistrationMethodNames =
+    [
+        "AddDistributedMemoryCache",
+        "AddControllersWithViews",
+        "AddRazorPages",
+        "AddMvc",
+    ];
+
+    /// <summary>
+    /// Returns true if another cache or session store is registered, or may be registered in code that is not available. The
+    /// order of registrations does not matter.
+    /// </summary>
+    public static bool MayHaveSharedCache(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.HasCallWithName(IsSharedCacheMethodName, context, cancellationToken)
+        || context.Compilation.SyntaxTrees.Any(t =>
+            IsImplementedOrRegistered("IDistributedCache", t, cancellationToken)
+            || IsImplementedOrRegistered("ISessionStore", t, cancellationToken)
+        )
+        || HostSetupMethods
+            .Get(context)
+            .MayConfigureElsewhere(
+                ["Caching", "Cache"],
+                [
+                    "IDistributedCache",
+                    "ISessionStore",
+                    "AddStackExchangeRedisCache",
+                    "AddDistributedSqlServerCache",
+                    "AddRedisDistributedCache",
+                    "AddCosmosCache",
+                ],
+                cancellationToken
+            );
+
+    /// <summary>Returns the call that registers the in-memory cache, or null if this project has none.</summary>
+    public static IInvocationOperation? FindMemoryCacheRegistration(FactContext context, CancellationToken cancellationToken) =>
+        MemoryCacheRegistrationMethodNames
+            .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
+            .FirstOrDefault(c =>
+                c.TargetMethod.ContainingType?.Name is MemoryCacheExtensionsTypeName or "MvcServiceCollectionExtensions"
+                && !DevelopmentOnlyCode.IsDevelopmentOnly(c)
+            );
+
+    private static bool IsSharedCacheMethodName(string name) =>
+        name.StartsWith("Add", StringComparison.Ordinal)
+        && !NonSharedCacheMethodNames.Contains(name)
+        && (
+            name.IndexOf("Cache", StringComparison.Ordinal) >= 0
+            || name.IndexOf("Caching", StringComparison.Ordinal) >= 0
+            || name.IndexOf("Memcached", StringComparison.Ordinal) >= 0
+        );
+
+    /// <summary>
+    /// Returns true if the file uses the interface as a base type, in <c>typeof</c>, or as the type argument of a method that is
+    /// not a <c>Get…</c> method.
+    /// </summary>
+    private static bool IsImplementedOrRegistered(string interfaceName, SyntaxTree tree, CancellationToken cancellationToken) =>
+        IdentifierSearch
+            .FindIdentifiers(interfaceName, tree, cancellationToken)
+            .Any(mention =>
+                GetQualifiedName(mention).Parent switch
+                {
+                    BaseTypeSyntax or TypeOfExpressionSyntax => true,
+                    TypeArgumentListSyntax { Parent: GenericNameSyntax { Identifier.ValueText: var method } generic } =>
+                        SyntaxNameIndex.GetInvocation(generic) is not null && !method.StartsWith("Get", StringComparison.Ordinal),
+                    _ => false,
+                }
+            );
+
+    /// <summary>Returns the name including its namespace qualifiers.</summary>
+    private static SyntaxNode GetQualifiedName(SyntaxNode name)
+    {
+        while (name.Parent is QualifiedNameSyntax or AliasQualifiedNameSyntax)
+        {
+            name = name.Parent;
+        }
+
+        return name;
+    }
+
+    /// <summary>Returns true if a condition chooses between the in-memory cache and others, so production may use it.</summary>
+    public static bool IsConditionalAlternative(
+        SyntaxNode memoryCacheCall,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var sharedCacheCalls = context
+            .Compilation.SyntaxTrees.Select(t => SyntaxNameIndex.Get(t, cancellationToken))
+            .SelectMany(names => names.CallNames.Where(IsSharedCacheMethodName).SelectMany(names.GetCalls))
+            .ToList();
+        return !RegistrationConditions.IsInNonProductionBranch(memoryCacheCall)
+            && (
+                sharedCacheCalls.Exists(o =>
+                    BranchAnalysis.AreMutuallyExclusive(o, memoryCacheCall)
+                    || BranchAnalysis.AreMutuallyExclusive(memoryCacheCall, o)
+                )
+                || (
+                    sharedCacheCalls.Count > 0
+                    && RegistrationConditions.IsConditional(memoryCacheCall)
+                    && sharedCacheCalls.TrueForAll(RegistrationConditions.IsConditional)
+                )
+            );
+    }
+
+    /// <summary>
+    /// Returns true if a function writes to the distributed cache and awaits nothing else. The value then has no other source or
+    /// store, so the cache holds the only copy.
+    /// </summary>
+    public static bool HoldsOnlyCopyOfData(FactContext context, CancellationToken cancellationToken) =>
+        new[] { "SetAsync", "SetStringAsync" }
+            .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
+            .Where(IsDistributedCacheCall)
+            .Any(call =>
+                call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText.Contains("Cach") != true
+                && Callbacks
+                    .GetScope(call)
+                    .Descendants()
+                    .OfType<IAwaitOperation>()
+                    .All(waited => waited.Descendants().OfType<IInvocationOperation>().Any(IsDistributedCacheCall))
+            );
+
+    private static bool IsDistributedCacheCall(IInvocationOperation call) =>
+        call.GetReceiver()?.UnwrapConversions().Type?.Name == "IDistributedCache";
+}

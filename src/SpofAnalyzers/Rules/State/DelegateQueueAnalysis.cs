@@ -1,0 +1,129 @@
+using SpofAnalyzers.State;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// Analyzes queues of delegates, such as <c>Channel&lt;Func&lt;CancellationToken, ValueTask&gt;&gt;</c>. The queued data is
+/// captured by the delegates, so it is visible only in the code that enqueues them.
+/// </summary>
+internal static class DelegateQueueAnalysis
+{
+    /// <summary>Returns the queue that the call adds to, the type of the queued data, and the related locations.</summary>
+    /// <returns>Null unless a hosted service dequeues the delegates and one of them processes a domain type.</returns>
+    public static (ISymbol Queue, INamedTypeSymbol Item, ImmutableArray<Location> Places)? FindQueuedWork(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            call.Instance?.Type is not INamedTypeSymbol { TypeArguments: [{ TypeKind: TypeKind.Delegate } delegateType] }
+            || WorkChannelAnalysis.GetContainerReference(call.Instance)
+                is not IMemberReferenceOperation { Member: { ContainingType: var owner } queue }
+            || owner.DeclaringSyntaxReferences.IsEmpty
+            || ContainerOperations.UsesDroppingChannel(owner, cancellationToken)
+            || FindWorkItem(call, context, cancellationToken) is not var (item, enqueueLocation)
+            || !IsDequeuedByHostedService(owner, delegateType, context, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        return (queue, item, ImmutableArray.Create(queue.Locations[0], enqueueLocation));
+    }
+
+    /// <summary>Returns the domain type used by a lambda that is passed to the call or to its enclosing method.</summary>
+    private static (INamedTypeSymbol Item, Location Handed)? FindWorkItem(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindDomainTypeInLambda(call, call.Arguments, context) is { } directItem)
+        {
+            return (directItem, call.GetNameLocation());
+        }
+
+        if (
+            !call.Arguments.Any(a =>
+                a.Value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
+            ) || SourceOperations.Get(context).GetEnclosingMethod(call, cancellationToken) is not { } method
+        )
+        {
+            return null;
+        }
+
+        foreach (var reference in Callers.Get(context).FindReferences(method, cancellationToken))
+        {
+            if (
+                reference.GetCall(cancellationToken) is IInvocationOperation caller
+                && FindDomainTypeInLambda(caller, caller.Arguments, context) is { } item
+            )
+            {
+                return (item, caller.GetNameLocation());
+            }
+        }
+
+        return null;
+    }
+
+    private static INamedTypeSymbol? FindDomainTypeInLambda(
+        IOperation enqueueCall,
+        ImmutableArray<IArgumentOperation> arguments,
+        FactContext context
+    )
+    {
+        if (
+            arguments.Select(a => ObjectPropertyValues.GetLambda(a.Value)).FirstOrDefault(l => l is not null) is not { } lambda
+            || DevelopmentOnlyCode.IsDevelopmentOnly(enqueueCall)
+            || WorkChannelAnalysis.HasPrecedingStoreWrite(enqueueCall)
+        )
+        {
+            return null;
+        }
+
+        return FireAndForgetTaskAnalysis
+            .GetCapturedTypes(lambda)
+            .Concat(lambda.Body.Descendants().OfType<IObjectCreationOperation>().Select(c => c.Type!))
+            .Select(StateIndex.GetOrCreate(context).DomainTypes.FindDomainType)
+            .FirstOrDefault(t => t is not null);
+    }
+
+    /// <summary>Returns true if the owner is a hosted service, or exposes the delegates through a member that one uses.</summary>
+    private static bool IsDequeuedByHostedService(
+        INamedTypeSymbol owner,
+        ITypeSymbol delegateType,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        CodePhase.IsHostedService(owner)
+        || owner
+            .GetMembers()
+            .Any(member =>
+                ExposesDelegateType(member, delegateType)
+                && Callers
+                    .Get(context)
+                    .FindReferences(member, cancellationToken)
+                    .Any(r => CodePhase.IsHostedService(r.GetContainingType(cancellationToken)))
+            );
+
+    private static bool ExposesDelegateType(ISymbol member, ITypeSymbol delegateType) =>
+        member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.Ordinary } method => IsOrContainsDelegateType(method.ReturnType, delegateType)
+                || method.Parameters.Any(p => p.RefKind == RefKind.Out && IsOrContainsDelegateType(p.Type, delegateType)),
+            IPropertySymbol property => IsOrContainsDelegateType(property.Type, delegateType),
+            IFieldSymbol { DeclaredAccessibility: not Accessibility.Private } field => IsOrContainsDelegateType(
+                field.Type,
+                delegateType
+            ),
+            _ => false,
+        };
+
+    private static bool IsOrContainsDelegateType(ITypeSymbol type, ITypeSymbol delegateType) =>
+        SymbolEqualityComparer.Default.Equals(type, delegateType)
+        || (
+            type is INamedTypeSymbol { TypeKind: not TypeKind.Delegate } named
+            && named.TypeArguments.Any(a => IsOrContainsDelegateType(a, delegateType))
+        );
+}

@@ -1,0 +1,105 @@
+using SpofAnalyzers.Connections;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// Evaluates a rule against the connection strings that are known in a compilation. Connection strings that a deployment supplies
+/// are left to the <c>spof</c> tool.
+/// </summary>
+internal static class ConnectionStringRuleEvaluator
+{
+    public static ConnectionDriver GetDefaultDriver(Server server)
+    {
+        if (server == Server.SqlServer)
+        {
+            return ConnectionDriver.SqlClient;
+        }
+
+        if (server == Server.PostgreSql)
+        {
+            return ConnectionDriver.Npgsql;
+        }
+
+        return server == Server.MySql ? ConnectionDriver.MySqlConnector : ConnectionDriver.Other;
+    }
+
+    public static ConnectionUse CreateConnectionUse(
+        ConnectionDriver driver,
+        string name,
+        AddressFact address,
+        IReadOnlyCollection<string> options,
+        FactContext context
+    ) => new(driver, name, address.Key, options, ConnectionValues.GetExemptHosts(context));
+
+    /// <summary>
+    /// Returns the most severe finding for the known connection strings, with each file that has the same problem.
+    /// </summary>
+    /// <returns>
+    /// If no known connection string has a problem: an unresolved finding if a deployment can override the value; otherwise,
+    /// null.
+    /// </returns>
+    public static RuleFinding? Evaluate(
+        DiagnosticDescriptor rule,
+        Location location,
+        ConnectionUse use,
+        AddressFact address,
+        FactContext context
+    )
+    {
+        var finding = new RuleFinding(
+            rule,
+            "",
+            DiagnosticSeverity.Info,
+            location,
+            ImmutableArray<Location>.Empty,
+            ImmutableArray<string>.Empty,
+            ImmutableDictionary<string, string?>.Empty
+        )
+        {
+            Connection = address.Key is null ? null : (use, address),
+        }
+            .WithProperty("dependencyKind", "database")
+            .WithProperty("configKey", address.Key);
+        if (address.IsEmbedded)
+        {
+            finding = finding.WithProperty("isEmbedded", "true");
+        }
+
+        var results = ConnectionValues
+            .GetKnownConnectionStrings(address, context)
+            .Select(v => (v.Text, v.Source, Verdict: use.Analyze(rule.Id, v.Text, null)))
+            .Where(v => v.Verdict is not null)
+            .OrderByDescending(v => v.Verdict!.IsWarning)
+            .ToArray();
+        if (results is not [var worst, ..])
+        {
+            return address.Key is null ? null : finding with { DependsOnDeployment = true };
+        }
+
+        var affectedValues = results
+            .Where(v => v.Verdict!.Fix == worst.Verdict!.Fix)
+            .Select(v => v.Source)
+            .OfType<ConfigurationValue>()
+            .ToArray();
+        var result =
+            affectedValues.Length == 0
+                ? worst.Verdict!
+                : use.Analyze(
+                    rule.Id,
+                    worst.Text,
+                    DiagnosticMessageFormatter.ListNames(affectedValues.Select(ConnectionValues.DescribeSource))
+                )!;
+        finding = finding
+            .WithProperty("host", result.Host)
+            .WithAdditionalLocations([.. affectedValues.Select(f => f.Location).DefaultIfEmpty(address.Location)]) with
+        {
+            Fix = result.Fix,
+            Severity = result.IsWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Arguments = result.Arguments.ToImmutableArray(),
+        };
+        return
+            result.Edit is var (kind, value) && (affectedValues.Length > 0 || address.Location.SourceTree == location.SourceTree)
+            ? finding.WithProperty(kind, value)
+            : finding;
+    }
+}

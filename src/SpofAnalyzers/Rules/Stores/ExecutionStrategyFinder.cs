@@ -1,0 +1,109 @@
+using SpofAnalyzers.Connections;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Finds the execution strategy in the provider options of an EF Core context.</summary>
+internal static class ExecutionStrategyFinder
+{
+    public static string[] StrategyMethodNames { get; } = ["EnableRetryOnFailure", "ExecutionStrategy"];
+
+    /// <summary>
+    /// Returns the calls that enable retries or set a strategy, in the provider options or in helpers that they call.
+    /// </summary>
+    /// <returns>The calls, or a single null element if some of the code is not available.</returns>
+    public static IEnumerable<IInvocationOperation?> FindStrategyCalls(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindProviderOptionsArgument(call) is not { } options)
+        {
+            return [];
+        }
+
+        if (SourceOperations.Get(context).GetDelegateBody(options, cancellationToken) is not { } body)
+        {
+            return [null];
+        }
+
+        var callees = Callees.Get(context);
+        var bodies = callees.Search([body], code => Callees.GetCalls(code).Where(IsOptionsHelperCall), cancellationToken);
+        var calls = bodies.GetNodes().SelectMany(Callees.GetCalls).ToList();
+        var hasUnknownCode =
+            bodies.IsCutShort
+            || calls.Exists(c => IsOptionsHelperCall(c) && callees.FindBody(c.TargetMethod, cancellationToken) is null);
+        if (hasUnknownCode)
+        {
+            return [null];
+        }
+
+        return calls.Where(SetsStrategy);
+    }
+
+    /// <summary>Returns true if another statement adds a strategy to the same options, without an address of its own.</summary>
+    public static bool IsStrategySetSeparately(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var type = ConnectionNames.FindDbContextType(call, context);
+        return StrategyMethodNames
+            .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
+            .Any(strategy =>
+            {
+                var provider = strategy
+                    .GetAncestors()
+                    .OfType<IInvocationOperation>()
+                    .FirstOrDefault(outer => context.Options.Models.FindConnectionApi(outer.TargetMethod) is not null);
+                if (provider is not null && Spof2003.HasConnectionStringOrDataSource(provider))
+                {
+                    return false;
+                }
+
+                return type is not null && ConnectionNames.FindDbContextType(provider ?? strategy, context) is { } other
+                    ? SymbolEqualityComparer.Default.Equals(type, other)
+                    : strategy.GetRootOperation().Syntax == call.GetRootOperation().Syntax;
+            });
+    }
+
+    private static bool SetsStrategy(IInvocationOperation call) => StrategyMethodNames.Contains(call.TargetMethod.Name);
+
+    /// <summary>
+    /// Returns the delegate that configures the provider options (not the context options), or null if omitted.
+    /// </summary>
+    private static IOperation? FindProviderOptionsArgument(IInvocationOperation call)
+    {
+        foreach (var argument in call.Arguments)
+        {
+            if (
+                argument.ArgumentKind != ArgumentKind.DefaultValue
+                && argument.Value.ConstantValue is not { HasValue: true, Value: null }
+                && argument.Parameter?.Type is INamedTypeSymbol { Name: "Action", TypeArguments: [.., { } options] }
+                && IsProviderOptions(options)
+            )
+            {
+                return argument.Value;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns true if the call passes the provider options to a method outside EF Core and its providers.</summary>
+    private static bool IsOptionsHelperCall(IInvocationOperation call) =>
+        !SetsStrategy(call)
+        && call.Arguments.Select(a => a.Value)
+            .Prepend(call.GetReceiver())
+            .Any(v => IsProviderOptions(v?.UnwrapConversionsAndAwaits().Type))
+        && call.TargetMethod.ContainingAssembly?.Name is { } assembly
+        && !assembly.StartsWith("Microsoft.EntityFrameworkCore", StringComparison.Ordinal)
+        && !assembly.StartsWith("Npgsql", StringComparison.Ordinal)
+        && !assembly.StartsWith("Pomelo", StringComparison.Ordinal);
+
+    private static bool IsProviderOptions(ITypeSymbol? type) =>
+        type is { Name: var name }
+        && name != "DbContextOptionsBuilder"
+        && name.EndsWith("DbContextOptionsBuilder", StringComparison.Ordinal);
+}

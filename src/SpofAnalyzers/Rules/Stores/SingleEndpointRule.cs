@@ -1,0 +1,55 @@
+using SpofAnalyzers.Connections;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// Base class of the rules about a client that is configured with only one member of a cluster.
+/// </summary>
+internal abstract class SingleEndpointRule(DiagnosticDescriptor descriptor) : OperationRule(descriptor)
+{
+    /// <summary>Gets the value of the <c>dependencyKind</c> property of the findings.</summary>
+    protected abstract string DependencyKind { get; }
+
+    /// <summary>
+    /// Returns the only cluster member in a server list. Returns null if the list is unknown, has several entries, is ignored, or
+    /// has a host that does not look like a single machine.
+    /// </summary>
+    protected static SingleEndpointList? ReadSingleMember(
+        IOperation value,
+        ConnectionProvider provider,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        SingleEndpointList.Read(value, provider, context, cancellationToken) is { } endpoint
+        && ConnectionValues.IsClusterMember(endpoint.Host, context)
+        && !ConnectionValues.IsIgnored(endpoint.Key, context)
+            ? endpoint
+            : null;
+
+    /// <summary>
+    /// Creates the finding for a client with one endpoint. Returns null without an endpoint or in development code.
+    /// </summary>
+    /// <param name="operation">The call, object creation or assignment that configures the client.</param>
+    /// <param name="endpoint">The only configured endpoint, or null.</param>
+    /// <param name="fix">The text of the suggested fix.</param>
+    /// <param name="clientName">The client name for the message.</param>
+    /// <param name="remedy">The short form of the fix for the message.</param>
+    protected RuleFinding? CreateSingleEndpointFinding(
+        IOperation operation,
+        SingleEndpointList? endpoint,
+        string fix,
+        string clientName,
+        string remedy
+    ) =>
+        endpoint is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            ? null
+            : CreateFinding(operation.GetNameLocation(), fix, clientName, endpoint.Host, remedy) with
+            {
+                AdditionalLocations = endpoint.ConfigurationLocations.Insert(0, endpoint.ValueLocation),
+                Properties = ImmutableDictionary<string, string?>
+                    .Empty.Add("dependencyKind", DependencyKind)
+                    .Add("host", endpoint.Host)
+                    .Add("clientName", clientName)
+                    .Add("configKey", endpoint.Key),
+            };
+}

@@ -1,0 +1,178 @@
+namespace SpofAnalyzers.State;
+
+/// <content>Assigns the tier, which indicates how strong the evidence is that the state is critical.</content>
+internal sealed partial class CriticalStateClassifier
+{
+    /// <summary>The words that identify statistics and telemetry.</summary>
+    private static readonly string[] StatisticWords = ["Metric", "Statistic", "Stat", "Telemetry", "Diagnostic", "Counter"];
+
+    /// <summary>The words that identify a counter that only limits log output.</summary>
+    private static readonly string[] LogWords = ["Log", "Logger", "Logging", "Once"];
+
+    /// <summary>The words that identify caches, statistics, throttling, settings or test doubles. They lower the tier.</summary>
+    private static readonly string[] AuxiliaryDataWords =
+    [
+        "Notifier",
+        "Monitor",
+        "Throttle",
+        "Throttler",
+        "RateLimit",
+        "RateLimiter",
+        "Debounce",
+        "Debouncer",
+        "Cache",
+        "Cached",
+        "Memo",
+        "Options",
+        "Builder",
+        "Setting",
+        "Pool",
+        "Circuit",
+        "Breaker",
+        "Fake",
+        "Mock",
+        "Stub",
+        .. StatisticWords,
+    ];
+
+    private static readonly string[] AttemptWords = ["Attempt", "Failure", "Tries", "Retry", "Retries", "Error"];
+
+    /// <summary>The words that distinguish retries of background work from user attempts, which can lock an account.</summary>
+    private static readonly string[] BackgroundWorkWords = ["Delivery", "Redelivery", "Message", "Consumer", "Job", "Reconnect"];
+
+    private static readonly string[] MemoizationWords = ["Cache", "Cached", "Memo", "Compiled"];
+
+    /// <summary>
+    /// Returns true if the member counts retries of background work. Losing it only causes a few more attempts.
+    /// </summary>
+    private bool IsWorkRetryCounter(StateMember member) =>
+        AttemptWords.Any(w => ContainsWord(member.Symbol.Name, w))
+        && (
+            CodePhase.IsHostedService(owner)
+            || BackgroundWorkWords.Any(w => ContainsWord(owner.Name, w) || ContainsWord(member.Symbol.Name, w))
+        );
+
+    /// <summary>
+    /// Returns true if the member is named and used like a cache: every function that reads it adds missing entries, and no entry
+    /// is modified.
+    /// </summary>
+    private bool IsMemoizationCache(StateMember member, IReadOnlyList<StateUse> uses) =>
+        !_isOwnerConfiguredAsCritical
+        && GetShape(member) == StateShape.Map
+        && !IsElementConfiguredAsCritical(member.Container!.ElementType)
+        && DescribeByName(member) is null
+        && MemoizationWords.Any(w => ContainsWord(member.Symbol.Name, w))
+        && !uses.Any(u => u.IsReadModifyWrite)
+        && uses.Where(u => !u.IsAssignment && u.Kind != ContainerOperation.Clear)
+            .GroupBy(u => u.Scope)
+            .All(function => function.Any(u => u.IsLookup) && function.Any(u => u.Kind == ContainerOperation.Insert));
+
+    /// <summary>Returns true if the name of the member or its containing type indicates statistics.</summary>
+    private bool HasStatisticName(StateMember member) =>
+        StatisticWords.Any(w => ContainsWord(owner.Name, w) || ContainsWord(member.Symbol.Name, w));
+
+    private bool HasLoggingName(StateMember member) =>
+        LogWords.Any(w => ContainsWord(owner.Name, w) || ContainsWord(member.Symbol.Name, w));
+
+    private StateTier DetermineTier(
+        StateMember member,
+        StateShape shape,
+        IReadOnlyList<(StateUse Use, InsertedDataKind Content)> insertions,
+        IReadOnlyList<StateUse> uses,
+        IReadOnlyList<StateUse> removals
+    )
+    {
+        if (_isOwnerConfiguredAsCritical || IsElementConfiguredAsCritical(member.Container?.ElementType ?? member.Type))
+        {
+            return StateTier.A;
+        }
+
+        if (MayBeCopy(member, insertions))
+        {
+            return StateTier.B;
+        }
+
+        var isTierA = shape switch
+        {
+            StateShape.Counter => true,
+            StateShape.Queue => !IsRingBuffer(insertions.Select(i => i.Use), removals),
+            StateShape.Map => IsIdentifierType(member.Container!.KeyType!)
+                && (
+                    removals.Any(r => r.Kind == ContainerOperation.Remove)
+                    || insertions.Any(i => i.Use.IsReadModifyWrite || UsesPreviousValue(i.Use, uses))
+                ),
+            _ => false,
+        };
+        return isTierA ? StateTier.A : StateTier.B;
+    }
+
+    private bool MayBeCopy(StateMember member, IReadOnlyList<(StateUse Use, InsertedDataKind Content)> insertions) =>
+        insertions.All(i => i.Content == InsertedDataKind.Accumulated || IsGetOrAddWithFactory(i.Use))
+        || HoldsAuxiliaryData(member)
+        || insertions.All(i => IsInUncalledSetupMethod(i.Use));
+
+    /// <summary>
+    /// Returns true if the inserting function uses the previous value, as an auction does and a cache does not.
+    /// </summary>
+    private static bool UsesPreviousValue(StateUse insertion, IReadOnlyList<StateUse> uses) =>
+        uses.Any(u => u.IsLookup && u.IsRetrievedValueUsed && u.Scope == insertion.Scope);
+
+    /// <summary>Returns true if items are removed only by functions that also add items, as in a bounded history.</summary>
+    private static bool IsRingBuffer(IEnumerable<StateUse> insertions, IReadOnlyList<StateUse> removals)
+    {
+        var scopes = new HashSet<IOperation>(insertions.Select(i => i.Scope));
+        return removals.Count > 0 && removals.All(r => scopes.Contains(r.Scope));
+    }
+
+    /// <summary>
+    /// Returns true for <c>GetOrAdd(key, factory)</c>, which indicates memoization unless it adds a blank entry.
+    /// </summary>
+    private static bool IsGetOrAddWithFactory(StateUse use) =>
+        use is { Kind: ContainerOperation.GetOrAdd, IsItemMutation: false }
+        && use.Values.Any(InsertionClassifier.IsDelegateValue)
+        && !InsertionClassifier.ReturnsBlankEntry(use);
+
+    private static bool IsIdentifierType(ITypeSymbol keyType)
+    {
+        keyType = DomainTypeClassifier.UnwrapNullable(keyType);
+        return keyType.IsTupleType
+            || keyType.Name == "Guid"
+            || keyType.SpecialType == SpecialType.System_String
+            || keyType.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_UInt64
+            || (keyType is { TypeKind: TypeKind.Struct } && keyType.Locations.Any(l => l.IsInSource));
+    }
+
+    /// <summary>Returns true if the member holds auxiliary data, such as logs, delayed notifications or statistics.</summary>
+    private bool HoldsAuxiliaryData(StateMember member) =>
+        owner.AllInterfaces.Any(i => i.Name is "ILoggerProvider" or "ILogger" or "ILogEventSink")
+        || AuxiliaryDataWords.Any(w =>
+            ContainsWord(owner.Name, w) || ContainsWord(member.Symbol.Name, w) || ContainsWord(GetElementName(member), w)
+        )
+        || ContainsWord(GetElementName(member), "Connection")
+        || owner
+            .GetMembers()
+            .Any(m =>
+                m is IFieldSymbol { Type: { Name: "Timer" or "PeriodicTimer" or "ITimer" } type }
+                && ContainerOperations.IsBaseClassLibraryType(type)
+            );
+
+    /// <summary>Returns true if the word, or its plural, occurs as a whole word in a PascalCase or snake_case name.</summary>
+    private static bool ContainsWord(string name, string word)
+    {
+        for (
+            var at = name.IndexOf(word, StringComparison.OrdinalIgnoreCase);
+            at >= 0;
+            at = name.IndexOf(word, at + 1, StringComparison.OrdinalIgnoreCase)
+        )
+        {
+            var end = at + word.Length;
+            end += end < name.Length && name[end] == 's' ? 1 : 0;
+            if ((at == 0 || name[at - 1] == '_' || char.IsUpper(name[at])) && (end == name.Length || !char.IsLower(name[end])))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,342 @@
+namespace SpofAnalyzers.State;
+
+/// <summary>
+/// Determines which members of a type are critical in-process state and assigns their tier. The conditions are documented in
+/// <c>docs/rules/SPOF4001.md</c>.
+/// </summary>
+internal sealed partial class CriticalStateClassifier(
+    INamedTypeSymbol owner,
+    StateIndex index,
+    CancellationToken cancellationToken
+)
+{
+    /// <summary>The verbs that identify setup methods, which other projects call during startup.</summary>
+    private static readonly string[] SetupVerbs =
+    [
+        "Register",
+        "Configure",
+        "Initialize",
+        "Init",
+        "Setup",
+        "Seed",
+        "Load",
+        "AddModule",
+    ];
+
+    private readonly Dictionary<CodeBody, (LocalDataFlow Flow, ValueOriginTracer Origins)> _flows = [];
+    private readonly bool _isOwnerConfiguredAsCritical = IsTypeInList(owner, index.Context.Options.CriticalStateTypes);
+
+    /// <summary>Returns true if the member can be critical state, based on its types and names without its uses.</summary>
+    public bool MayBeCritical(StateMember member) =>
+        MayHoldDomainData(member) || MayPassDataBetweenRequests(member) || MayBeConnectionRegistry(member);
+
+    private bool MayHoldDomainData(StateMember member)
+    {
+        if (member.Container is not { } container)
+        {
+            return true;
+        }
+
+        if (_isOwnerConfiguredAsCritical || IsElementConfiguredAsCritical(container.ElementType))
+        {
+            return true;
+        }
+
+        if (
+            (member.Type.Name == "Channel" && ContainerOperations.UsesDroppingChannel(owner, cancellationToken))
+            || (IsCounter(container) && IsWorkRetryCounter(member))
+        )
+        {
+            return false;
+        }
+
+        return (container.KeyType is null || !DomainTypeClassifier.IsInfrastructureType(container.KeyType))
+            && !DomainTypeClassifier.IsInfrastructureType(container.ElementType)
+            && (
+                IsCounter(container)
+                || (index.DomainTypes.FindDomainType(container.ElementType) is { } domain && !IsCacheEntryType(domain))
+                || DescribeByName(member) is not null
+            );
+    }
+
+    /// <summary>Analyzes how the bodies use the member. Returns null if it is not critical state.</summary>
+    public StateFact? AnalyzeUses(StateMember member, IReadOnlyList<CodeBody> bodies)
+    {
+        var uses = new List<StateUse>();
+        foreach (var body in bodies)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            uses.AddRange(StateUseFinder.FindUses(body, member, GetFlowAnalysis(body).Flow));
+        }
+
+        var data = FindDataState(member, uses);
+        return data is { Tier: StateTier.A } ? data : FindConnectionRegistryState(member, uses) ?? data;
+    }
+
+    private StateFact? FindDataState(StateMember member, List<StateUse> uses)
+    {
+        var holdsData = MayHoldDomainData(member);
+        if (!holdsData && !MayPassDataBetweenRequests(member))
+        {
+            return null;
+        }
+
+        var description = holdsData ? DescribeByName(member) : DescribeDataPassedBetweenRequests(member, uses);
+        if ((!holdsData && description is null) || IsMemoizationCache(member, uses))
+        {
+            return null;
+        }
+
+        var shape = description is null ? GetShape(member) : member.Container!.Shape;
+        if (IsUnusedInDecisions(member, shape, uses))
+        {
+            return null;
+        }
+
+        var insertions = new List<(StateUse Use, InsertedDataKind Content)>();
+        foreach (var use in uses)
+        {
+            if (!IsInsertion(use, shape))
+            {
+                continue;
+            }
+
+            var content =
+                description is null || (!holdsData && IsKeyGenerated(use))
+                    ? InsertionClassifier.ClassifyInsertion(use, shape, GetFlowAnalysis(use.Body).Origins, uses)
+                    : ClassifyKeyInsertion(use, GetFlowAnalysis(use.Body).Origins);
+            if (content is InsertedDataKind.Original or InsertedDataKind.Accumulated && !IsKeyedByConnectionId(use))
+            {
+                insertions.Add((use, content));
+            }
+        }
+
+        // This check comes last because it searches the callers of the inserting code, which is expensive.
+        var runtimeInsertions = GetRuntimeInsertions(insertions);
+        if (
+            runtimeInsertions.Length == 0
+            || (shape == StateShape.Scalar && runtimeInsertions.All(i => IsInUncalledSetupMethod(i.Use)))
+            || runtimeInsertions.Any(i => IsBackedByPersistentStore(i.Use))
+        )
+        {
+            return null;
+        }
+
+        var removals = GetRuntimeRemovals(uses);
+        if (shape == StateShape.Queue && IsObjectPool(removals, member.Container!.ElementType))
+        {
+            return null;
+        }
+
+        var (insertion, _) = runtimeInsertions[0];
+        return new StateFact
+        {
+            Member = member.Symbol,
+            Shape = shape,
+            Tier = description is null
+                ? DetermineTier(member, shape, runtimeInsertions, uses, removals)
+                : GetTierForDescription(description),
+            IsSourceOfTruth =
+                shape != StateShape.Scalar
+                && !MayBeCopy(member, runtimeInsertions)
+                && !IsRingBuffer(runtimeInsertions.Select(i => i.Use), removals),
+            Description = member.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
+            ElementDescription = description ?? GetElementName(member),
+            Location = member.Symbol.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None,
+            InsertionLocation = insertion.Location,
+            RemovalLocation = removals.FirstOrDefault()?.Location,
+            IsDrainedByHostedService =
+                IsHostedServiceBatch(shape, removals) || (shape == StateShape.Queue && IsDrainedByHostedService(uses)),
+            IsMessagingPersistence = owner.AllInterfaces.Any(i => IsSagaOrOutboxInterfaceName(i.Name)),
+        };
+    }
+
+    /// <summary>
+    /// Returns true for a variable that no condition reads, or a counter that only serves logging or statistics.
+    /// </summary>
+    private bool IsUnusedInDecisions(StateMember member, StateShape shape, List<StateUse> uses) =>
+        shape switch
+        {
+            StateShape.Scalar => !uses.Any(u => u.IsCondition),
+            StateShape.Counter => HasLoggingName(member)
+                || (HasStatisticName(member) && !uses.Any(u => u.IsCondition || u.IsLookup)),
+            _ => false,
+        };
+
+    /// <summary>
+    /// Returns the insertions that run in production between startup and shutdown, the best one to report first.
+    /// </summary>
+    private (StateUse Use, InsertedDataKind Content)[] GetRuntimeInsertions(
+        List<(StateUse Use, InsertedDataKind Content)> insertions
+    ) =>
+        insertions
+            .Where(i =>
+                !i.Use.IsInShutdown
+                && !DevelopmentOnlyCode.IsDevelopmentOnly(i.Use.Site)
+                && !CodePhase.IsInitialization(i.Use.Site, index.Context, cancellationToken)
+            )
+            .OrderBy(i => i.Use.IsItemMutation)
+            .ThenBy(i => i.Content == InsertedDataKind.Accumulated)
+            .ThenBy(i => i.Use.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
+            .ThenBy(i => i.Use.Site.Syntax.SpanStart)
+            .ToArray();
+
+    /// <summary>Returns the removals outside of construction and shutdown, with single-item removals first.</summary>
+    private static StateUse[] GetRuntimeRemovals(List<StateUse> uses) =>
+        uses.Where(u =>
+                u.Kind is ContainerOperation.Remove or ContainerOperation.Clear
+                && !u.IsInShutdown
+                && !IsInConstructorOrInitializer(u)
+            )
+            .OrderBy(u => u.Kind)
+            .ThenBy(u => u.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
+            .ThenBy(u => u.Site.Syntax.SpanStart)
+            .ToArray();
+
+    /// <summary>Returns true if the name of the element type marks it as a cached copy, as in <c>CacheEntry</c>.</summary>
+    private static bool IsCacheEntryType(INamedTypeSymbol element) =>
+        ContainsWord(element.Name, "Cache") || ContainsWord(element.Name, "Cached");
+
+    private static bool IsInsertion(StateUse use, StateShape shape) =>
+        shape switch
+        {
+            StateShape.Scalar => use.IsAssignment,
+            StateShape.Counter => use.IsReadModifyWrite && !use.IsAssignment,
+            _ => !use.IsAssignment
+                && use.Kind is ContainerOperation.Insert or ContainerOperation.GetOrAdd or ContainerOperation.Update,
+        };
+
+    private static StateShape GetShape(StateMember member)
+    {
+        if (member.Container is not { } container)
+        {
+            return StateShape.Scalar;
+        }
+
+        return IsCounter(container) ? StateShape.Counter : container.Shape;
+    }
+
+    private static bool IsCounter(StateContainer container) =>
+        container.Shape == StateShape.Map && DomainTypeClassifier.IsNumericType(container.ElementType);
+
+    /// <summary>Returns true if a function that takes items also creates them, which indicates an object pool.</summary>
+    private static bool IsObjectPool(IReadOnlyList<StateUse> removals, ITypeSymbol element) =>
+        removals.Any(r =>
+            r.Scope.Descendants()
+                .OfType<IObjectCreationOperation>()
+                .Any(c => SymbolEqualityComparer.Default.Equals(c.Type, DomainTypeClassifier.UnwrapNullable(element)))
+        );
+
+    /// <summary>
+    /// Returns true if the use is in a setup method of the owner that has no known callers. Other projects presumably call it
+    /// during startup.
+    /// </summary>
+    private bool IsInUncalledSetupMethod(StateUse use) =>
+        SymbolEqualityComparer.Default.Equals(use.Body.Owner.ContainingType, owner)
+        && MethodNameVerbs.StartsWithWord(use.Body.Owner.Name, SetupVerbs)
+        && !Callers.Get(index.Context).FindReferences(use.Body.Owner, cancellationToken).Any();
+
+    /// <summary>Returns true if the key is a connection ID. Connections need a backplane, not a shared store.</summary>
+    private static bool IsKeyedByConnectionId(StateUse use) =>
+        use.Key is { } key
+        && key.UnwrapConversions() switch
+        {
+            IPropertyReferenceOperation { Property: { Name: "ConnectionId" } property } => !property.ContainingType.Locations.Any(
+                l => l.IsInSource
+            ),
+            IParameterReferenceOperation parameter => parameter.Parameter.Name == "connectionId",
+            _ => false,
+        };
+
+    private bool IsBackedByPersistentStore(StateUse use)
+    {
+        if (WriteThroughDetector.ContainsPersistenceCall(use.Scope))
+        {
+            return true;
+        }
+
+        if (use.Body.Owner is not IMethodSymbol { DeclaredAccessibility: Accessibility.Private } method)
+        {
+            return false;
+        }
+
+        // A private helper counts if every caller writes to a store.
+        var calls = Callers.Get(index.Context).FindKnownCalls(method, cancellationToken);
+        return calls.Count > 0 && calls.All(c => WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetScope(c)));
+    }
+
+    /// <summary>Returns true if the owner is a hosted service that collects items and forwards them in batches.</summary>
+    private bool IsHostedServiceBatch(StateShape shape, IReadOnlyList<StateUse> removals) =>
+        shape is StateShape.List or StateShape.Queue && removals.Count > 0 && CodePhase.IsHostedService(owner);
+
+    private bool IsDrainedByHostedService(IReadOnlyList<StateUse> uses)
+    {
+        foreach (var use in uses)
+        {
+            var isExit = use.Kind == ContainerOperation.Remove || (use.Kind == ContainerOperation.None && ExposesReader(use));
+            if (!isExit)
+            {
+                continue;
+            }
+
+            var member = CodeBody.GetAssociatedMemberOrSelf(use.Body.Owner);
+            if (CodePhase.IsHostedService(member.ContainingType) || IsUsedByHostedService(member))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private bool IsUsedByHostedService(ISymbol member) =>
+        Callers
+            .Get(index.Context)
+            .FindReferences(member, cancellationToken)
+            .Any(r => CodePhase.IsHostedService(r.GetContainingType(cancellationToken)));
+
+    private static bool ExposesReader(StateUse use) =>
+        use
+            .Site.GetAncestors()
+            .TakeWhile(a => a is IPropertyReferenceOperation or IConversionOperation or IReturnOperation)
+            .Any(a => a is IReturnOperation);
+
+    private static bool IsInConstructorOrInitializer(StateUse use) =>
+        use.Body.Owner is IFieldSymbol or IMethodSymbol { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor };
+
+    private static bool IsSagaOrOutboxInterfaceName(string name) =>
+        name.IndexOf("Outbox", StringComparison.Ordinal) >= 0
+        || name.IndexOf("Saga", StringComparison.Ordinal) >= 0
+        || name.IndexOf("MessagePersistence", StringComparison.Ordinal) >= 0;
+
+    private bool IsElementConfiguredAsCritical(ITypeSymbol element) =>
+        index.Context.Options.CriticalStateTypes.Count > 0
+        && (
+            IsTypeInList(element, index.Context.Options.CriticalStateTypes)
+            || (
+                index.DomainTypes.FindDomainType(element) is { } domain
+                && IsTypeInList(domain, index.Context.Options.CriticalStateTypes)
+            )
+        );
+
+    private static bool IsTypeInList(ITypeSymbol type, IReadOnlyCollection<string> names) =>
+        names.Count > 0 && (names.Contains(type.Name) || names.Contains(type.ToDisplayString()));
+
+    private string GetElementName(StateMember member)
+    {
+        var element = member.Container?.ElementType ?? member.Type;
+        return index.DomainTypes.FindDomainType(element)?.Name
+            ?? element.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+    }
+
+    private (LocalDataFlow Flow, ValueOriginTracer Origins) GetFlowAnalysis(CodeBody body)
+    {
+        if (!_flows.TryGetValue(body, out var flow))
+        {
+            var dataFlow = new LocalDataFlow(body);
+            _flows.Add(body, flow = (dataFlow, new ValueOriginTracer(dataFlow)));
+        }
+
+        return flow;
+    }
+}

@@ -1,0 +1,146 @@
+namespace SpofAnalyzers.State;
+
+/// <summary>Specifies where the data that is inserted into a collection comes from.</summary>
+internal enum InsertedDataKind
+{
+    /// <summary>The data does not depend on external input.</summary>
+    None,
+
+    /// <summary>The data is computed from the key, so it can be recomputed.</summary>
+    Memoized,
+
+    /// <summary>The data is a copy that was read from another store.</summary>
+    Copy,
+
+    /// <summary>The data is read from another store and accumulated, so a later read cannot restore it.</summary>
+    Accumulated,
+
+    /// <summary>The data comes from a parameter, a request or a message and has no other source.</summary>
+    Original,
+}
+
+/// <summary>Classifies the data that an insertion adds to a collection.</summary>
+internal static class InsertionClassifier
+{
+    public static InsertedDataKind ClassifyInsertion(
+        StateUse use,
+        StateShape shape,
+        ValueOriginTracer origins,
+        IReadOnlyList<StateUse> uses
+    )
+    {
+        var key = origins.TraceOrigin(use.Key);
+        if (shape == StateShape.Counter)
+        {
+            return key.HasExternalInput ? InsertedDataKind.Original : InsertedDataKind.None;
+        }
+
+        var value = origins.TraceOrigin([.. use.Values]);
+        if (use.IsItemMutation)
+        {
+            return value.DirectInputs.Count > 0 ? InsertedDataKind.Original : InsertedDataKind.None;
+        }
+
+        if (key.HasExternalInput && ReturnsBlankEntry(use))
+        {
+            return InsertedDataKind.Original;
+        }
+
+        if (use.Kind == ContainerOperation.GetOrAdd && use.Values.Any(IsDelegateValue))
+        {
+            // A factory that calls a method is memoization. A factory that only wraps the caller's input stores original data.
+            return value.DirectInputs.Any(v => !key.ContainsInput(v)) && !use.Values.Any(ContainsNonFrameworkCall)
+                ? InsertedDataKind.Original
+                : InsertedDataKind.Memoized;
+        }
+
+        if (value.IsReadFromStore && value.DirectInputs.Count == 0)
+        {
+            return shape == StateShape.Map || IsPartOfReload(use, uses) ? InsertedDataKind.Copy : InsertedDataKind.Accumulated;
+        }
+
+        if (
+            shape == StateShape.Map
+            && value.IsComputed
+            && !IsKeyMemberOfValue(use)
+            && !use.Values.All(IsTimestampedRecord)
+            && IsComputedFromKey(use, value, key, uses)
+        )
+        {
+            return InsertedDataKind.Memoized;
+        }
+
+        // A value that is stored under a random ID cannot be recreated under the same ID.
+        var hasGeneratedKey = shape == StateShape.Map && key.IsRandom && value.IsComputed;
+        return value.HasExternalInput || hasGeneratedKey || (key.HasExternalInput && (value.IsRandom || value.IsActionResult))
+            ? InsertedDataKind.Original
+            : InsertedDataKind.None;
+    }
+
+    /// <summary>
+    /// Returns true for <c>return map.GetOrAdd(key, _ => new Cart())</c>. The factory computes nothing from the key, so the entry
+    /// exists only for callers to fill.
+    /// </summary>
+    public static bool ReturnsBlankEntry(StateUse use) =>
+        use is { Kind: ContainerOperation.GetOrAdd, Values: [var factory] }
+        && use.Site.GetParentSkippingConversions() is IReturnOperation
+        && ObjectPropertyValues.GetLambda(factory) is { } lambda
+        && SourceOperations.GetReturnedValues(lambda.Body).ToList() is [var entry]
+        && entry.UnwrapConversionsAndAwaits()
+            is IObjectCreationOperation { Arguments: [], Initializer: null, Type.DeclaringSyntaxReferences.IsEmpty: false };
+
+    /// <summary>
+    /// Returns true if the key is a member of the value (<c>order.Id</c>), so the value is not computed from it.
+    /// </summary>
+    private static bool IsKeyMemberOfValue(StateUse use) =>
+        use.Key is { } key
+        && key.UnwrapConversions() is IMemberReferenceOperation
+        && LocalDataFlow.FindRootLocal(key) is { } local
+        && use.Values.Any(v => SymbolEqualityComparer.Default.Equals(LocalDataFlow.FindRootLocal(v), local));
+
+    /// <summary>
+    /// Returns true if the value is a new record with the current time, such as a seat reservation. It cannot be recomputed from
+    /// its key.
+    /// </summary>
+    private static bool IsTimestampedRecord(IOperation value) =>
+        !ContainsNonFrameworkCall(value)
+        && value.UnwrapConversionsAndAwaits() is IObjectCreationOperation { Type.IsRecord: true }
+        && value
+            .Descendants()
+            .Any(o => o is IPropertyReferenceOperation { Property: { Name: "UtcNow" or "Now", IsStatic: true } });
+
+    private static bool IsComputedFromKey(StateUse use, ValueOrigin value, ValueOrigin key, IReadOnlyList<StateUse> uses)
+    {
+        var isGuarded = uses.Any(u => u.IsLookup && u.Scope == use.Scope);
+        if (value.IsCoveredBy(key))
+        {
+            return !value.IsRandom && (!value.IsActionResult || isGuarded);
+        }
+
+        // In the "TryGetValue, else compute" pattern, inputs other than the key may only be arguments of the computation.
+        return isGuarded && value.DirectInputs.All(key.ContainsInput) && value.IndirectInputs.Any(key.ContainsInput);
+    }
+
+    /// <summary>Returns true if the same function clears or replaces the collection, which indicates a refresh.</summary>
+    private static bool IsPartOfReload(StateUse use, IReadOnlyList<StateUse> uses) =>
+        uses.Any(u => (u.Kind == ContainerOperation.Clear || u.IsAssignment) && u.Scope == use.Scope);
+
+    /// <summary>Returns true if the value is a lambda, a method group or any other expression of a delegate type.</summary>
+    public static bool IsDelegateValue(IOperation value) =>
+        value.UnwrapConversions()
+            is IDelegateCreationOperation
+                or IAnonymousFunctionOperation
+                or IMethodReferenceOperation
+                or { Type.TypeKind: TypeKind.Delegate };
+
+    private static bool ContainsNonFrameworkCall(IOperation value) =>
+        value
+            .DescendantsAndSelf()
+            .Any(o =>
+                o is IMethodReferenceOperation
+                || (
+                    o is IInvocationOperation { TargetMethod.ContainingType: { } type }
+                    && !ContainerOperations.IsBaseClassLibraryType(type)
+                )
+            );
+}

@@ -1,0 +1,158 @@
+namespace SpofAnalyzers.State;
+
+/// <summary>
+/// Detects writes to a store, file or broker. A container that is filled alongside such a write is only a copy.
+/// </summary>
+internal static class WriteThroughDetector
+{
+    /// <summary>Method name prefixes that indicate persistence on any receiver.</summary>
+    private static readonly string[] PersistenceMethodPrefixes =
+    [
+        "SaveChanges",
+        "Save",
+        "Persist",
+        "Upsert",
+        "ExecuteUpdate",
+        "BulkInsert",
+        "SubmitChanges",
+    ];
+
+    /// <summary>Method name prefixes that indicate persistence if the receiver is a store.</summary>
+    private static readonly string[] WriteMethodPrefixes =
+    [
+        "Add",
+        "Insert",
+        "Update",
+        "Store",
+        "Append",
+        "Write",
+        "Set",
+        "StringSet",
+        "HashSet",
+        "ListLeftPush",
+        "ListRightPush",
+        "SortedSetAdd",
+        "StreamAdd",
+        "StringIncrement",
+        "HashIncrement",
+        "Replace",
+        "Put",
+        "Publish",
+        "Produce",
+        "BasicPublish",
+        "SendMessage",
+        "Send",
+        "Schedule",
+        "Execute",
+        "ExecuteNonQuery",
+        "ExecuteAsync",
+        "Create",
+        "Upload",
+        "Push",
+        "Index",
+        "Enqueue",
+    ];
+
+    private static readonly string[] StoreTypeSuffixes =
+    [
+        "Repository",
+        "Store",
+        "Storage",
+        "DbContext",
+        "DbSet",
+        "Database",
+        "IDatabase",
+        "DistributedCache",
+        "HybridCache",
+        "Connection",
+        "Command",
+        "Dao",
+        "Collection",
+        "Session",
+        "Container",
+        "TableClient",
+        "BlobClient",
+        "Bus",
+        "Producer",
+        "Publisher",
+        "PublishEndpoint",
+        "SendEndpoint",
+        "ServiceBusSender",
+        "Outbox",
+        "Journal",
+        "Channel",
+        "SqlMapper",
+        "UnitOfWork",
+        "QueueClient",
+        "EventStore",
+    ];
+
+    /// <summary>Method name prefixes that create a client-side object for a store or broker and persist nothing.</summary>
+    private static readonly string[] ClientFactoryMethodPrefixes =
+    [
+        "CreateBatch",
+        "CreateChannel",
+        "CreateCommand",
+        "CreateConnection",
+        "CreateConsumer",
+        "CreateExecutionStrategy",
+        "CreateMessage",
+        "CreateModel",
+        "CreateProcessor",
+        "CreateProducer",
+        "CreateQuery",
+        "CreateReceiver",
+        "CreateRequest",
+        "CreateScope",
+        "CreateSender",
+        "CreateSession",
+        "CreateTransaction",
+    ];
+
+    /// <summary>Returns true if the operation contains a call that persists data.</summary>
+    public static bool ContainsPersistenceCall(IOperation scope) =>
+        scope.Descendants().OfType<IInvocationOperation>().Any(IsPersistenceCall);
+
+    /// <summary>Returns true if the call writes to a store, a file or a broker.</summary>
+    public static bool IsPersistenceCall(IInvocationOperation call)
+    {
+        var method = call.TargetMethod;
+        if (MethodNameVerbs.StartsWithWord(method.Name, PersistenceMethodPrefixes))
+        {
+            return true;
+        }
+
+        if (call.GetReceiver() is not { } receiver)
+        {
+            return method is { IsStatic: true, ContainingType: { Name: "File", ContainingNamespace.Name: "IO" } }
+                && MethodNameVerbs.StartsWithWord(method.Name, WriteMethodPrefixes);
+        }
+
+        return MethodNameVerbs.StartsWithWord(method.Name, WriteMethodPrefixes)
+            && !MethodNameVerbs.StartsWithWord(method.Name, ClientFactoryMethodPrefixes)
+            && receiver.UnwrapConversions() is var target
+            && target is not IInstanceReferenceOperation
+            && target.Type is { } type
+            && !IsInMemory(type)
+            && IsStore(type);
+    }
+
+    /// <summary>Returns true for in-memory types such as BCL collections, channels, memory caches and the HTTP session.</summary>
+    private static bool IsInMemory(ITypeSymbol type) =>
+        (ContainerOperations.IsBaseClassLibraryType(type) && type.ContainingNamespace?.Name is not ("IO" or "Data" or "Common"))
+        || type is { Name: "ISession", ContainingNamespace.Name: "Http" } or { Name: "IMemoryCache" }
+        || ContainerOperations.IsContainerOrChannelEnd(type);
+
+    private static bool IsStore(ITypeSymbol type)
+    {
+        for (var t = type; t is not null; t = t.BaseType)
+        {
+            if (StoreTypeSuffixes.Any(s => t.Name.EndsWith(s, StringComparison.Ordinal)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

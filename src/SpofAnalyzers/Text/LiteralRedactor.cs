@@ -1,0 +1,185 @@
+using System.Text;
+
+namespace Spof.Text;
+
+/// <summary>Redacts string literals for display by keeping hosts and names and masking everything else.</summary>
+internal static class LiteralRedactor
+{
+    /// <summary>
+    /// Connection string keywords that describe the server's location and protocol, and whose values are safe to show.
+    /// </summary>
+    private static readonly HashSet<string> LocationKeywords = new(StringComparer.Ordinal)
+    {
+        "host",
+        "hostname",
+        "server",
+        "servers",
+        "datasource",
+        "addr",
+        "address",
+        "networkaddress",
+        "port",
+        "database",
+        "initialcatalog",
+        "endpoint",
+        "accountendpoint",
+        "defaultdatabase",
+        "virtualhost",
+        "vhost",
+        "bootstrapservers",
+        "failoverpartner",
+        "endpointsuffix",
+        "defaultendpointsprotocol",
+        "targetsessionattributes",
+        "sslmode",
+    };
+
+    /// <summary>Returns the literal with everything masked except hosts and names.</summary>
+    /// <param name="text">The value of a string literal.</param>
+    /// <param name="isName">True if the literal's context shows that it is a name.</param>
+    public static string RedactLiteral(string text, bool isName)
+    {
+        if (text.Length == 0)
+        {
+            return text;
+        }
+
+        if (UriEndpointParser.GetSchemePrefixLength(text, 0) > 0)
+        {
+            return Redaction.RedactText(text);
+        }
+
+        var address = EndpointParser.Parse(text);
+        return address.Form switch
+        {
+            AddressForm.ConnectionString => RedactConnectionString(text, ';'),
+            AddressForm.RedisConfiguration => RedactConnectionString(text, ','),
+            AddressForm.HostAndPort when text.Split(',').All(IsHostOrDatabaseName) => text,
+            AddressForm.Word when TopLevelDomains.HasPublicTopLevelDomain(text) && UrlPathRedactor.IsReadableName(text) => text,
+            _ => isName ? RedactNameOrPath(text) : Redaction.Mask,
+        };
+    }
+
+    private static string RedactNameOrPath(string text)
+    {
+        if (text.IndexOf('/') < 0)
+        {
+            return UrlPathRedactor.IsReadableName(text) ? text : Redaction.Mask;
+        }
+
+        return text[0] == '/' ? UrlPathRedactor.RedactPath(text) : UrlPathRedactor.RedactPath("/" + text).Substring(1);
+    }
+
+    /// <summary>
+    /// Redacts the leading text of an interpolated or concatenated string. An incomplete URI authority is masked if it may be
+    /// user information whose <c>@</c> comes later.
+    /// </summary>
+    public static string RedactLeadingText(string text, bool isWhole, bool isName)
+    {
+        var scheme = UriEndpointParser.GetSchemePrefixLength(text, 0);
+        if (isWhole || scheme == 0)
+        {
+            if (text.IndexOf('=') <= 0)
+            {
+                return RedactLiteral(text, isName);
+            }
+
+            // The text may end in the middle of a pair, as in "Host=db;Password={pw}".
+            var separator = text.IndexOf(';') >= 0 || text.IndexOf(',') < 0 ? ';' : ',';
+            return RedactConnectionString(text, separator);
+        }
+
+        return
+            scheme == text.Length
+            || HostPortParser.IndexOfAnyOutsidePlaceholders(text, scheme, text.Length, '/', '?', '#') >= 0
+            || HostPortParser.IndexOfAnyOutsidePlaceholders(text, scheme, text.Length, ':', '@', '%') < 0
+            ? Redaction.RedactText(text)
+            : text.Substring(0, scheme) + Redaction.Mask;
+    }
+
+    /// <summary>Redacts an MSBuild expression. Keeps names, functions and versions, and masks password-like words.</summary>
+    public static string RedactMSBuildExpression(string text)
+    {
+        var shown = new StringBuilder(text.Length);
+        for (var at = 0; at < text.Length; )
+        {
+            var end = at;
+            while (end < text.Length && (char.IsLetterOrDigit(text[end]) || text[end] is '!' or '#' or '&' or '~' or '_' or '-'))
+            {
+                end++;
+            }
+
+            var word = text.Substring(at, Math.Max(end, at + 1) - at);
+            shown.Append(
+                end == at || UrlPathRedactor.IsReadableName(word) || word.StartsWith("net", StringComparison.OrdinalIgnoreCase)
+                    ? word
+                    : Redaction.Mask
+            );
+            at += word.Length;
+        }
+
+        return Redaction.RedactText(shown.ToString());
+    }
+
+    private static string RedactConnectionString(string text, char separator)
+    {
+        var shown = new StringBuilder(text.Length);
+        foreach (var piece in SplitPairs(text, separator))
+        {
+            shown.Append(shown.Length == 0 ? "" : separator.ToString());
+            var equals = piece.IndexOf('=');
+            var value = piece.Substring(equals + 1).Trim();
+            if (equals < 0)
+            {
+                shown.Append(value.Length == 0 || IsHostOrDatabaseName(value) ? piece : Redaction.Mask);
+            }
+            else
+            {
+                var isShown =
+                    value.Length == 0
+                    || IsBooleanOrSmallNumber(value)
+                    || (
+                        LocationKeywords.Contains(NameTokenizer.ToLowerAlphanumeric(piece.Substring(0, equals)))
+                        && IsHostOrDatabaseName(value)
+                    );
+                shown.Append(piece, 0, equals + 1).Append(isShown ? Redaction.RedactText(value) : Redaction.Mask);
+            }
+        }
+
+        return shown.ToString();
+    }
+
+    /// <summary>Splits a connection string into its pairs. A value in quotes or braces can contain the separator.</summary>
+    private static IEnumerable<string> SplitPairs(string text, char separator)
+    {
+        var start = 0;
+        for (var index = 0; index < text.Length; index++)
+        {
+            if (text[index] == separator)
+            {
+                yield return text.Substring(start, index - start);
+                start = index + 1;
+            }
+            else if (text[index] is '\'' or '"' or '{')
+            {
+                var close = text.IndexOf(text[index] == '{' ? '}' : text[index], index + 1);
+                index = close < 0 ? text.Length : close;
+            }
+        }
+
+        yield return text.Substring(start);
+    }
+
+    private static bool IsBooleanOrSmallNumber(string value) =>
+        value.ToLowerInvariant() is "true" or "false" or "yes" or "no" or "on" or "off"
+        || (value.Length <= 3 && value.All(char.IsDigit));
+
+    /// <summary>Returns true for a host with an optional scheme and port, a database name, or a list of these.</summary>
+    private static bool IsHostOrDatabaseName(string value) =>
+        UriEndpointParser.GetSchemePrefixLength(value, 0) > 0
+        || (
+            value.All(c =>
+                char.IsLetterOrDigit(c) || c is '.' or '-' or '_' or ':' or ',' or '\\' or '/' or '[' or ']' or '(' or ')'
+            ) && !Redaction.IsLikelySecret(value)
+        );
+}

@@ -1,0 +1,155 @@
+namespace Spof.Text;
+
+/// <summary>Finds key-value pairs that hold a secret or a user name in code, configuration and command lines.</summary>
+internal static class SecretPairScanner
+{
+    /// <summary>Returns true if the text contains a key that names a secret and has a value.</summary>
+    public static bool ContainsSecretPair(string text)
+    {
+        if (text.IndexOf('=') < 0 && text.IndexOf(':') < 0)
+        {
+            return false;
+        }
+
+        for (var i = 0; i < text.Length; i++)
+        {
+            if (FindSensitiveValue(text, i, isConnectionString: true, includeUserNames: false) is not null)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Returns the range of the value if a sensitive key starts at the given index. Otherwise, returns null.</summary>
+    /// <param name="text">The text to scan.</param>
+    /// <param name="at">The index at which the key may start.</param>
+    /// <param name="isConnectionString">True if values extend to the next semicolon.</param>
+    /// <param name="includeUserNames">True to match user names as well as secrets.</param>
+    public static (int Start, int End)? FindSensitiveValue(
+        string text,
+        int at,
+        bool isConnectionString,
+        bool includeUserNames = true
+    )
+    {
+        if (!IsKeyStart(text, at))
+        {
+            return null;
+        }
+
+        var keyEnd = FindKeyEnd(text, at);
+        var separator = SkipToSeparator(text, keyEnd);
+
+        // A connection string key may have two words, as in "User ID = x".
+        if (
+            includeUserNames
+            && separator == keyEnd + 1
+            && separator < text.Length
+            && text[keyEnd] == ' '
+            && char.IsLetter(text[separator])
+            && FindKeyEnd(text, separator) is var secondEnd
+            && SkipToSeparator(text, secondEnd) is var next
+            && next < text.Length
+            && text[next] == '='
+        )
+        {
+            (keyEnd, separator) = (secondEnd, next);
+        }
+
+        if (separator >= text.Length)
+        {
+            return null;
+        }
+
+        var isFlag = at >= 2 && text[at - 1] == '-' && text[at - 2] == '-';
+        var isQuotedKey = at > 0 && keyEnd < text.Length && text[keyEnd] == '"' && text[at - 1] == '"';
+        var isPair = text[separator] is '=' or ':';
+        var isValueNextArgument = isQuotedKey && text[separator] == ',';
+        if (!isPair && !isFlag && !isValueNextArgument)
+        {
+            return null;
+        }
+
+        var key = text.Substring(at, keyEnd - at);
+        var isSecret = Redaction.IsSecretKey(key);
+        if (!isSecret && !(includeUserNames && Redaction.IsUserKey(key)))
+        {
+            return null;
+        }
+
+        var start = isPair || isValueNextArgument ? separator + 1 : keyEnd;
+        while (start < text.Length && text[start] is ' ' or '=' or '>' or '@')
+        {
+            start++;
+        }
+
+        if (
+            start >= text.Length
+            || (start + 1 < text.Length && text[separator] == ':' && text[start] == '/' && text[start + 1] == '/')
+            || (isValueNextArgument && !CodeSecretScanner.IsNonUriLiteral(text, start))
+        )
+        {
+            return null;
+        }
+
+        var end = FindValueEnd(text, start, isConnectionString && text[separator] == '=', isFlag && !isPair);
+        if (at > 0 && text[at - 1] == ',' && text[separator] == '=' && key.Equals("password", StringComparison.OrdinalIgnoreCase))
+        {
+            end = RedisConfigurationParser.FindValueEnd(text, end);
+        }
+
+        // In code such as "var user = await Find(id);", the right-hand side is not a user name.
+        return isSecret || text[start] is '"' or '\'' || text.IndexOf('(', start, end - start) < 0 ? (start, end) : null;
+    }
+
+    private static int FindKeyEnd(string text, int at)
+    {
+        while (at < text.Length && (char.IsLetterOrDigit(text[at]) || text[at] is '_' or '-' or '.'))
+        {
+            at++;
+        }
+
+        return at;
+    }
+
+    private static int SkipToSeparator(string text, int at)
+    {
+        while (at < text.Length && text[at] is ' ' or '"' or '\'' or ']')
+        {
+            at++;
+        }
+
+        return at;
+    }
+
+    private static int FindValueEnd(string text, int start, bool isConnectionString, bool isFlag)
+    {
+        if (text[start] is '"' or '\'')
+        {
+            return CodeSecretScanner.FindLiteralEnd(text, start);
+        }
+
+        var end = start;
+        while (end < text.Length && !IsValueTerminator(text[end], isConnectionString, isFlag))
+        {
+            end++;
+        }
+
+        return end;
+    }
+
+    private static bool IsValueTerminator(char c, bool isConnectionString, bool isCommandLineFlag)
+    {
+        if (isConnectionString)
+        {
+            return c is ';' or '"' or '\n';
+        }
+
+        return isCommandLineFlag ? c is ' ' or '\n' : c is ',' or '&' or '\n' or '"' or '}' or ']';
+    }
+
+    private static bool IsKeyStart(string text, int at) =>
+        char.IsLetter(text[at]) && (at == 0 || !(char.IsLetterOrDigit(text[at - 1]) || text[at - 1] is '_' or '.'));
+}
