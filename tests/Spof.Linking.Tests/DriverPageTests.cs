@@ -21,9 +21,9 @@ public sealed class DriverPageTests
         var (seconds, setting) = driver.ConnectTimeout!.Value;
         var list = driver.HostList switch
         {
-            HostListSupport.Failover => "each host is asked, with time of its own",
-            HostListSupport.OnlyAfterRefusal => "the next host is asked only where the first refuses",
-            _ => "not tried",
+            HostListWorth.Failover => "tries each host, with a separate timeout",
+            HostListWorth.OnlyAfterRefusal => "tries the next host only after a refused connection",
+            _ => "not tested",
         };
         Assert.Contains(
             $"\n| {driver.MeasuredVersions} | {seconds} s | `{setting}` | {list} |\n",

@@ -12,7 +12,7 @@ public sealed class PrecisionPageTests
         var written = await PrecisionPage.WriteAsync();
 
         // After changing a rule or an expected result, set the variable for one run and review the diff.
-        if (Environment.GetEnvironmentVariable("SPOF_WRITE_EXPECTED") == "1")
+        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
         {
             await File.WriteAllTextAsync(file, written, TestContext.Current.CancellationToken);
         }

@@ -151,19 +151,22 @@ public sealed class ConceptTests
             Assert.Empty(tree.Read().Gaps);
         });
 
-    /// <summary>Set SPOF_WRITE_README=1 to regenerate the table.</summary>
+    /// <summary>Set SPOF_UPDATE=1 to regenerate the table.</summary>
     [Fact]
     public void The_concept_table_matches_the_catalog()
     {
-        var path = Path.Join(Corpus.FindCheckout()!.FullName, "docs", "manifests.md");
-        var rows = ResourceCatalog.Concepts.Values.Select(c =>
-            $"| `{c.Name}` | {(GetRule(c.Name) is { } rule ? $"[{rule}](rules/{rule}.md)" : "none")} | {c.GetConstantText("problem")} | {string.Join(" | ", Formats.Select(f => FormatCell(c.Name, f)))} | {c.GetConstantText("peers")} |\n"
-        );
+        var path = Path.Join(Corpus.Checkout()!.FullName, "docs", "manifests.md");
+        var rows = ResourceCatalogue
+            .Concepts.Values.Where(c => RuleOf(c.Name) is not null)
+            .OrderBy(c => RuleOf(c.Name), StringComparer.Ordinal)
+            .Select(c =>
+                $"| [{RuleOf(c.Name)}](rules/{RuleOf(c.Name)}.md) | `{c.Name}` | {c.Constant("problem")} | {DescribeScope(c.Name)} | {c.Constant("peers")} |\n"
+            );
         var table =
-            $"| concept | rule | the resource … | {string.Join(" | ", Formats)} | other scanners |\n|---|---|---|---|---|---|---|---|---|\n{string.Concat(rows)}";
-        if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
+            $"| Rule | Check | The resource… | Applies to | Other scanners |\n|---|---|---|---|---|\n{string.Concat(rows)}";
+        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
         {
-            File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), @"\| concept \| rule .*\n(\|.*\n)*", table));
+            File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), @"\| Rule \| Check .*\n(\|.*\n)*", table));
         }
 
         Assert.Contains(table + "\n", File.ReadAllText(path), StringComparison.Ordinal);
@@ -188,10 +191,22 @@ public sealed class ConceptTests
 
     private static bool IsGraphConcept(string concept) => GetRule(concept)?[4] == '7';
 
+    /// <summary>The services that have a check, and the first letters of the cloud formats in which they have it.</summary>
+    private static string DescribeScope(string concept)
+    {
+        var cloudFormats = Formats[..3].Where(f => Services.Contains((concept, f))).ToArray();
+        var cloudServices = string.Join(", ", cloudFormats.SelectMany(f => Services[(concept, f)]).Distinct());
+        string[] inClouds =
+            cloudFormats.Length == 0 ? [] : [$"{cloudServices} ({string.Join('/', cloudFormats.Select(f => f[0]))})"];
+        return IsOfGraph(concept)
+            ? "all formats"
+            : string.Join("; ", inClouds.Concat(Formats[3..].Where(f => Services.Contains((concept, f)))));
+    }
+
     private static string FormatCell(string concept, string format) =>
-        IsGraphConcept(concept) ? "the graph"
-        : ResourceCatalog.Concepts[concept].GetBlocks("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
-            ? $"*live only: {only.GetConstantText("because")}*"
+        IsOfGraph(concept) ? "the graph"
+        : ResourceCatalogue.Concepts[concept].All("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
+            ? $"*live only: {only.Constant("because")}*"
         : string.Join(
             ", ",
             Services[(concept, format)]

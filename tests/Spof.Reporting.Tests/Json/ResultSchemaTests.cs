@@ -55,7 +55,7 @@ public sealed class ResultSchemaTests
     public async Task The_checked_in_schema_matches_the_types()
     {
         // After you change the types, set the variable once and review the diff.
-        if (Environment.GetEnvironmentVariable("SPOF_WRITE_SCHEMA") == "1")
+        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
         {
             await File.WriteAllTextAsync(GetSchemaPath(), Generate(), TestContext.Current.CancellationToken);
         }

@@ -8,8 +8,8 @@ internal static class DocumentationPages
         .. new[] { "docs", "samples" }
             .SelectMany(f => Directory.GetFiles(Path.Combine(Repository.Root, f), "*.md", SearchOption.AllDirectories))
             .Concat(
-                Directory
-                    .GetDirectories(Path.Combine(Repository.Root, "src"))
+                new[] { "src", "tests" }
+                    .SelectMany(f => Directory.GetDirectories(Path.Combine(Repository.Root, f)))
                     .Select(f => Path.Combine(f, "README.md"))
                     .Where(File.Exists)
             )
@@ -18,4 +18,15 @@ internal static class DocumentationPages
     ];
 
     public static string GetName(string page) => Path.GetRelativePath(Repository.Root, page);
+
+    /// <summary>Fails if a page differs from its generated text. With <c>SPOF_UPDATE=1</c>, writes the text first.</summary>
+    public static void AssertCurrent(string page, string generated)
+    {
+        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
+        {
+            File.WriteAllText(page, generated);
+        }
+
+        Assert.Equal(generated, File.ReadAllText(page));
+    }
 }

@@ -28,7 +28,7 @@ public sealed class FirstScreenPageTests
         );
 
         // After you change the output, set the variable once and review the diff.
-        if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
+        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
         {
             await File.WriteAllTextAsync(path, page[..from] + text + page[to..], TestContext.Current.CancellationToken);
             return;

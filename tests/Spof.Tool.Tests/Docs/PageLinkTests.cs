@@ -33,6 +33,15 @@ public sealed partial class PageLinkTests
         });
     }
 
+    [Fact]
+    public void The_index_links_to_every_page()
+    {
+        var docs = Path.Combine(Repository.Root, "docs");
+        var linked = Link().Matches(WithoutCode(Path.Combine(docs, "README.md"))).Select(m => m.Groups["path"].Value);
+
+        Assert.Empty(Directory.GetFiles(docs, "*.md").Select(Path.GetFileName).Except(["README.md", .. linked]));
+    }
+
     [Theory]
     [InlineData("## Accepting a risk", "accepting-a-risk")]
     [InlineData("### `spof.yml`", "spofyml")]

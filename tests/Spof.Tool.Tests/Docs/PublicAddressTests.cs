@@ -43,7 +43,7 @@ public sealed class PublicAddressTests
         );
     }
 
-    /// <summary>Set SPOF_WRITE_README=1 to regenerate the page.</summary>
+    /// <summary>Set SPOF_UPDATE=1 to regenerate the page.</summary>
     [Fact]
     public void The_tool_page_shows_the_same_output_as_the_README()
     {
@@ -54,12 +54,7 @@ public sealed class PublicAddressTests
             GetScreen(File.ReadAllText(Path.Combine(Repository.Root, "README.md"))),
             StringComparison.Ordinal
         );
-        if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
-        {
-            File.WriteAllText(path, wanted);
-        }
-
-        Assert.Equal(wanted, File.ReadAllText(path));
+        Pages.AssertCurrent(path, wanted);
     }
 
     private static string GetScreen(string page)

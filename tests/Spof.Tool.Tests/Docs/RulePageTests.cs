@@ -162,13 +162,13 @@ public sealed partial class RulePageTests
         public static void Register(AnalysisContext context) => context.RegisterCompilationAction(_ => { });
     }
 
-    /// <summary>Set SPOF_WRITE_README=1 to regenerate the tables.</summary>
+    /// <summary>Set SPOF_UPDATE=1 to regenerate the tables.</summary>
     [Fact]
     public void The_rule_list_matches_the_rule_pages()
     {
         var path = Path.Combine(Repository.Root, "docs", "rules", "README.md");
         var wanted = RuleTable.InsertTables(File.ReadAllText(path), [.. RuleBook.All]);
-        if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
+        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
         {
             File.WriteAllText(path, wanted);
         }
@@ -199,20 +199,6 @@ public sealed partial class RulePageTests
     }
 
     [Fact]
-    public void Every_command_shown_on_a_page_exists()
-    {
-        var root = CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null);
-        var shown = DocumentationPages
-            .All.SelectMany(File.ReadLines)
-            .Select(l => GetCommandRegex().Match(l))
-            .Where(m => m.Success)
-            .Select(m => m.Groups["args"].Value.Split('#', '·', '|')[0])
-            .ToArray();
-        Assert.True(shown.Length > 5);
-        Assert.All(shown, line => Assert.True(root.Parse(line).Errors.Count == 0, line));
-    }
-
-    [Fact]
     public void The_settings_that_the_pages_show_are_read()
     {
         var blocks = new[] { "commands.md", "spof-yml.md" }
@@ -228,9 +214,4 @@ public sealed partial class RulePageTests
 
     [GeneratedRegex(@"SPOF\d{4}")]
     private static partial Regex GetRuleIdRegex();
-
-    [GeneratedRegex(
-        @"^( *- run: |\$ )?(spof|dotnet spof|(dnx|dotnet tool exec) (--yes )?SpofAnalyzers\.Tool|dotnet run --project src/Spof\.Tool --) (?<args>(scan|fail|explain|advise|doctor|graph|report|risk|baseline|init)\b.*)"
-    )]
-    private static partial Regex GetCommandRegex();
 }

@@ -15,7 +15,7 @@ public sealed class SampleTests
         var found = ExpectedFinding.Write(await Scanned.ScanSampleAsync(sample));
 
         // After changing a result, set the variable for one run and review the diff against the manifests.
-        if (Environment.GetEnvironmentVariable("SPOF_WRITE_EXPECTED") == "1")
+        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
         {
             await File.WriteAllTextAsync(file, found, TestContext.Current.CancellationToken);
         }
