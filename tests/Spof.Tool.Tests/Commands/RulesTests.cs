@@ -18,7 +18,7 @@ public sealed class RulesTests
 
         Assert.Equal(0, code);
         Assert.Equal(RuleBook.All.Select(page => page.Id), rules.Keys);
-        Assert.All(rules.Keys, id => Assert.Matches($@"\n  {id}  (error|warning|info|none|depends on impact) ", text));
+        Assert.All(rules.Keys, id => Assert.Matches($@"\n  {id}  (error|warning|info|note|none|depends on impact) ", text));
         Assert.Equal("warning", rules["SPOF3001"].GetProperty("severity").GetString());
         Assert.True(rules["SPOF3001"].GetProperty("hasCodeFix").GetBoolean());
         Assert.False(rules["SPOF7001"].TryGetProperty("severity", out _));

@@ -12,16 +12,17 @@ namespace Spof.Tool.Tests.Docs;
 /// <summary>Verifies that the rules, their pages and the rule list are consistent.</summary>
 public sealed partial class RulePageTests
 {
+    private const string OptionalHeading = "Options";
+
     private static readonly string[] Headings =
     [
-        "Impact",
-        "Why",
         "Bad",
         "Good",
-        "Fix it in the manifest",
-        "Options",
+        "Impact",
+        "How to fix",
         "When to accept",
-        "How it is detected",
+        OptionalHeading,
+        "Conditions",
     ];
 
     private static readonly DiagnosticAnalyzer[] Analyzers =
@@ -41,13 +42,25 @@ public sealed partial class RulePageTests
 
     [Theory]
     [MemberData(nameof(Rules))]
-    public void A_page_has_every_section(string rule)
+    public void A_page_has_every_section_in_order(string rule)
     {
         var page = RuleBook.Find(rule)!;
-        Assert.All(Headings, h =>
-            Assert.True(page.Sections.TryGetValue(h, out var text) && text.Length > 0, $"{rule} lacks '{h}'")
-        );
-        Assert.StartsWith($"# {rule}: ", page.Markdown, StringComparison.Ordinal);
+        var headings = page.Markdown.ReplaceLineEndings("\n").Split("\n## ").Skip(1).Select(section => section.Split('\n')[0]);
+
+        Assert.Equal(Headings.Where(h => h != OptionalHeading || page.Sections.ContainsKey(h)), headings);
+        Assert.All(page.Sections.Values, Assert.NotEmpty);
+    }
+
+    [Theory]
+    [MemberData(nameof(Rules))]
+    public void A_page_starts_with_its_title_summary_and_properties(string rule)
+    {
+        var page = RuleBook.Find(rule)!;
+        var blocks = page.Markdown.ReplaceLineEndings("\n").Split("\n\n");
+
+        Assert.StartsWith($"# {rule}: ", blocks[0], StringComparison.Ordinal);
+        Assert.EndsWith(".", blocks[1], StringComparison.Ordinal);
+        Assert.Contains("| Default severity |", blocks[2], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -36,7 +36,7 @@ internal static class RuleTable
             {
                 var fix = GetCell(page, "Code fix").StartsWith("yes", StringComparison.OrdinalIgnoreCase) ? "yes" : "";
                 tables.Append(
-                    $"| [{page.Id}]({page.Id}.md) | {page.Title} | {(GetCell(page, "Default severity") is { Length: > 0 } level ? level.Split(' ', ';', ',')[0].ToLowerInvariant() : "depends on impact")} | {fix} |\n"
+                    $"| [{page.Id}]({page.Id}.md) | {page.Title} | {page.DefaultSeverity ?? "depends on impact"} | {fix} |\n"
                 );
             }
         }

@@ -160,9 +160,9 @@ public sealed partial class FactContextsTests
         Assert.Equal(read, named);
     }
 
-    /// <summary>Matches an option key in the first column of a table or at the start of a configuration line.</summary>
-    [GeneratedRegex(@"^(\| `)?(?<key>(spof|SPOF\d{4})\.[a-z_]+)(`| =)", RegexOptions.Multiline)]
-    private static partial Regex GetOptionKeyRegex();
+    /// <summary>In inline code or at the start of a line of configuration.</summary>
+    [GeneratedRegex(@"(^|`)(?<key>(spof|SPOF\d{4})\.(?!yml|json)[a-z_]+)(`| =)", RegexOptions.Multiline)]
+    private static partial Regex OptionKey();
 
     private sealed class TestOptionsProvider(string[] lines) : AnalyzerConfigOptionsProvider
     {
