@@ -21,8 +21,8 @@ public sealed class DriverPageTests
         var (seconds, setting) = driver.ConnectTimeout!.Value;
         var list = driver.HostList switch
         {
-            HostListWorth.Failover => "tries each host, with a separate timeout",
-            HostListWorth.OnlyAfterRefusal => "tries the next host only after a refused connection",
+            HostListSupport.Failover => "tries each host, with a separate timeout",
+            HostListSupport.OnlyAfterRefusal => "tries the next host only after a refused connection",
             _ => "not tested",
         };
         Assert.Contains(

@@ -48,15 +48,19 @@ internal static class PrecisionPage
             """.ReplaceLineEndings("\n")
         );
         page.Append(BlindRounds.ReplaceLineEndings("\n"));
-        Places(page);
-        Rules(page, [.. shapes, .. state], real);
-        State(page);
-        Hosts(page);
-        Real(page, real);
+        AppendPublicExamplesSection(page);
+        AppendRulesSection(page, [.. shapes, .. state], real);
+        AppendStateSection(page);
+        AppendHostsSection(page);
+        AppendRealCodeSection(page, real);
         return page.ToString().TrimEnd('\n') + "\n";
     }
 
-    private static void AppendRulesSection(StringBuilder page, IReadOnlyList<Verdict> verdicts, IReadOnlyList<RealVerdict> real)
+    private static void AppendRulesSection(
+        StringBuilder page,
+        IReadOnlyList<ProgramResult> verdicts,
+        IReadOnlyList<RealVerdict> real
+    )
     {
         page.Append(
             "\n## Test programs\n\nWe wrote these programs ourselves, so the figures guard against regressions and do not predict results on your code.\n"
@@ -122,13 +126,13 @@ internal static class PrecisionPage
     private static void AppendStateSection(StringBuilder page) =>
         page.Append(
             CultureInfo.InvariantCulture,
-            $"\nKnown errors among the state examples: {StateVerdicts.KnownMisses.Count()} missed, and {StateVerdicts.KnownFalseAlarms.Count()} harmless but reported as Info.\n"
+            $"\nKnown errors among the state examples: {StateExampleResults.KnownMisses.Count()} missed, and {StateExampleResults.KnownFalseAlarms.Count()} harmless but reported as Info.\n"
         );
 
     private static void AppendHostsSection(StringBuilder page) =>
         page.Append(
             CultureInfo.InvariantCulture,
-            $"Host classification, such as loopback, private or public, is correct for {HostVerdicts.All.Sum(h => h.Right)} of {HostVerdicts.All.Sum(h => h.Hosts)} test hosts.\n"
+            $"Host classification, such as loopback, private or public, is correct for {HostClassificationResults.All.Sum(h => h.Right)} of {HostClassificationResults.All.Sum(h => h.Hosts)} test hosts.\n"
         );
 
     private static void AppendRealCodeSection(StringBuilder page, IReadOnlyList<RealVerdict> real)

@@ -155,12 +155,12 @@ public sealed class ConceptTests
     [Fact]
     public void The_concept_table_matches_the_catalog()
     {
-        var path = Path.Join(Corpus.Checkout()!.FullName, "docs", "manifests.md");
-        var rows = ResourceCatalogue
-            .Concepts.Values.Where(c => RuleOf(c.Name) is not null)
-            .OrderBy(c => RuleOf(c.Name), StringComparer.Ordinal)
+        var path = Path.Join(Corpus.FindCheckout()!.FullName, "docs", "manifests.md");
+        var rows = ResourceCatalog
+            .Concepts.Values.Where(c => GetRule(c.Name) is not null)
+            .OrderBy(c => GetRule(c.Name), StringComparer.Ordinal)
             .Select(c =>
-                $"| [{RuleOf(c.Name)}](rules/{RuleOf(c.Name)}.md) | `{c.Name}` | {c.Constant("problem")} | {DescribeScope(c.Name)} | {c.Constant("peers")} |\n"
+                $"| [{GetRule(c.Name)}](rules/{GetRule(c.Name)}.md) | `{c.Name}` | {c.GetConstantText("problem")} | {DescribeScope(c.Name)} | {c.GetConstantText("peers")} |\n"
             );
         var table =
             $"| Rule | Check | The resource… | Applies to | Other scanners |\n|---|---|---|---|---|\n{string.Concat(rows)}";
@@ -198,15 +198,15 @@ public sealed class ConceptTests
         var cloudServices = string.Join(", ", cloudFormats.SelectMany(f => Services[(concept, f)]).Distinct());
         string[] inClouds =
             cloudFormats.Length == 0 ? [] : [$"{cloudServices} ({string.Join('/', cloudFormats.Select(f => f[0]))})"];
-        return IsOfGraph(concept)
+        return IsGraphConcept(concept)
             ? "all formats"
             : string.Join("; ", inClouds.Concat(Formats[3..].Where(f => Services.Contains((concept, f)))));
     }
 
     private static string FormatCell(string concept, string format) =>
-        IsOfGraph(concept) ? "the graph"
-        : ResourceCatalogue.Concepts[concept].All("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
-            ? $"*live only: {only.Constant("because")}*"
+        IsGraphConcept(concept) ? "the graph"
+        : ResourceCatalog.Concepts[concept].GetBlocks("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
+            ? $"*live only: {only.GetConstantText("because")}*"
         : string.Join(
             ", ",
             Services[(concept, format)]

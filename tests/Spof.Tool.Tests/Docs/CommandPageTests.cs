@@ -11,7 +11,7 @@ public sealed partial class CommandPageTests
     /// <summary>An option that at least this many commands have is listed as a common option.</summary>
     private const int CommonFrom = 7;
 
-    private readonly RootCommand _root = CommandLine.Create(TextWriter.Null, TextWriter.Null);
+    private readonly RootCommand _root = CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null);
 
     [Fact]
     public void Every_command_line_in_a_code_block_parses()
@@ -22,7 +22,7 @@ public sealed partial class CommandPageTests
         Assert.All(lines, line =>
         {
             var parsed = _root.Parse(line.Arguments);
-            var problem = Misspelled.In(parsed) ?? string.Join(' ', parsed.Errors.Select(e => e.Message));
+            var problem = CommandLineTypos.FindTypoMessage(parsed) ?? string.Join(' ', parsed.Errors.Select(e => e.Message));
             Assert.True(problem.Length == 0, $"{line.Page}: spof {line.Arguments}: {problem}");
         });
     }
@@ -36,7 +36,7 @@ public sealed partial class CommandPageTests
         Assert.True(lines.Length > 30);
         Assert.All(lines, line =>
         {
-            var problem = Misspelled.In(_root.Parse(line.Arguments));
+            var problem = CommandLineTypos.FindTypoMessage(_root.Parse(line.Arguments));
             Assert.True(problem is null, $"{line.Page}: spof {line.Arguments}: {problem}");
         });
     }
@@ -55,12 +55,12 @@ public sealed partial class CommandPageTests
         Dictionary<string, IEnumerable<string>> tables = new(StringComparer.Ordinal)
         {
             ["| Command | Description |\n|---|---|\n"] = commands.Select(c =>
-                $"| `{string.Join(' ', [Misspelled.FullName(c), .. c.Arguments.Select(FormatName)])}` | {Escape(c.Description)} |\n"
+                $"| `{string.Join(' ', [CommandLineTypos.GetFullCommandName(c), .. c.Arguments.Select(FormatName)])}` | {Escape(c.Description)} |\n"
             ),
             ["| Option | Description |\n|---|---|\n"] = options[true].Select(o => $"| `{o.Key.Name}` | {o.Key.Description} |\n"),
             ["| Option | Commands | Description |\n|---|---|---|\n"] = options[false]
                 .Select(o =>
-                    $"| `{o.Key.Name}` | {string.Join(", ", o.Select(c => Misspelled.FullName(c)["spof ".Length..]))} | {o.Key.Description} |\n"
+                    $"| `{o.Key.Name}` | {string.Join(", ", o.Select(c => CommandLineTypos.GetFullCommandName(c)["spof ".Length..]))} | {o.Key.Description} |\n"
                 ),
         };
 
@@ -72,14 +72,14 @@ public sealed partial class CommandPageTests
             page = Regex.Replace(page, Regex.Escape(header) + @"(\|.*\n)*", _ => header + string.Concat(rows));
         }
 
-        Pages.AssertCurrent(path, page);
+        DocumentationPages.AssertCurrent(path, page);
     }
 
     private static (string Page, string Arguments)[] Find(Regex pattern) =>
         [
-            .. Pages.All.SelectMany(
+            .. DocumentationPages.All.SelectMany(
                 page => pattern.Matches(File.ReadAllText(page)),
-                (page, match) => (Pages.Name(page), match.Groups["args"].Value.Trim())
+                (page, match) => (DocumentationPages.GetName(page), match.Groups["args"].Value.Trim())
             ),
         ];
 

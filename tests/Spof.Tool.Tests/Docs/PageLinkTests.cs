@@ -37,7 +37,7 @@ public sealed partial class PageLinkTests
     public void The_index_links_to_every_page()
     {
         var docs = Path.Combine(Repository.Root, "docs");
-        var linked = Link().Matches(WithoutCode(Path.Combine(docs, "README.md"))).Select(m => m.Groups["path"].Value);
+        var linked = GetLinkRegex().Matches(RemoveCode(Path.Combine(docs, "README.md"))).Select(m => m.Groups["path"].Value);
 
         Assert.Empty(Directory.GetFiles(docs, "*.md").Select(Path.GetFileName).Except(["README.md", .. linked]));
     }

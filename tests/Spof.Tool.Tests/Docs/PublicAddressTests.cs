@@ -54,7 +54,7 @@ public sealed class PublicAddressTests
             GetScreen(File.ReadAllText(Path.Combine(Repository.Root, "README.md"))),
             StringComparison.Ordinal
         );
-        Pages.AssertCurrent(path, wanted);
+        DocumentationPages.AssertCurrent(path, wanted);
     }
 
     private static string GetScreen(string page)

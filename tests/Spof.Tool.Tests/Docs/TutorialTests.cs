@@ -33,7 +33,7 @@ public sealed partial class TutorialTests
         }
 
         Assert.True(steps.Count >= 5);
-        Pages.AssertCurrent(path, current + page[position..]);
+        DocumentationPages.AssertCurrent(path, current + page[position..]);
     }
 
     /// <summary>Applies a block of three lines: the file, the old line and the new line.</summary>

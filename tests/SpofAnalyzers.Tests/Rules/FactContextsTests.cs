@@ -162,7 +162,7 @@ public sealed partial class FactContextsTests
 
     /// <summary>In inline code or at the start of a line of configuration.</summary>
     [GeneratedRegex(@"(^|`)(?<key>(spof|SPOF\d{4})\.(?!yml|json)[a-z_]+)(`| =)", RegexOptions.Multiline)]
-    private static partial Regex OptionKey();
+    private static partial Regex GetOptionKeyRegex();
 
     private sealed class TestOptionsProvider(string[] lines) : AnalyzerConfigOptionsProvider
     {

@@ -1,5 +1,4 @@
 using SpofAnalyzers.CodeFixes;
-using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;

@@ -1,4 +1,4 @@
-// Follows losses through a LossModel, as WhatIf does. A test compares the two on random systems.
+// Follows losses through a FailureSimulationModel, as FailureSimulator does. A test compares the two on random systems.
 
 const UP = 0, DEGRADED = 1, NOT_KNOWN = 2, MAY_STOP = 3, STOPPED = 4;
 const READ = 0, WRITE = 1, START = 2;
