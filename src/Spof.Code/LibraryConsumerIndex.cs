@@ -31,13 +31,18 @@ internal sealed class LibraryConsumerIndex
     }
 
     /// <summary>Returns the projects that can call a library. The result is empty for an executable.</summary>
-    public IEnumerable<ProjectAnalysisState> GetConsumers(ProjectAnalysisState library) =>
-        library.File.OutputKind == OutputKind.DynamicallyLinkedLibrary
-        && _projectsInSameProcess.TryGetValue(library.File.Path, out var together)
-            ? together
-                .Where(p => !ScanRoot.PathComparer.Equals(p, library.File.Path))
-                .Order(StringComparer.Ordinal)
-                .Select(p => _projects[p])
-                .Where(r => r.ShouldExtractFacts)
-            : [];
+    public IEnumerable<ProjectAnalysisState> GetConsumers(ProjectAnalysisState library)
+    {
+        var isLibrary = library.File.OutputKind == OutputKind.DynamicallyLinkedLibrary;
+        if (!isLibrary || !_projectsInSameProcess.TryGetValue(library.File.Path, out var projectPaths))
+        {
+            return [];
+        }
+
+        return projectPaths
+            .Where(p => !ScanRoot.PathComparer.Equals(p, library.File.Path))
+            .Order(StringComparer.Ordinal)
+            .Select(p => _projects[p])
+            .Where(r => r.ShouldExtractFacts);
+    }
 }

@@ -95,19 +95,23 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         }
     }
 
-    public void CreateCompilation(IEnumerable<CSharpCompilation> referenced) =>
-        Compilation = CSharpCompilation.Create(
-            File.AssemblyName,
-            Sources.AllTrees,
-            References.References.Concat(referenced.Select(r => r.ToMetadataReference())),
-            new CSharpCompilationOptions(
-                File.OutputKind,
-                allowUnsafe: File.AllowsUnsafe,
-                specificDiagnosticOptions: File.NoWarn.Select(id => KeyValuePair.Create(id, ReportDiagnostic.Suppress)),
-                concurrentBuild: false,
-                nullableContextOptions: File.IsNullable ? NullableContextOptions.Enable : NullableContextOptions.Disable
-            ).WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities)
+    public void CreateCompilation(IEnumerable<CSharpCompilation> referenced)
+    {
+        var references = References.References.Concat(referenced.Select(r => r.ToMetadataReference()));
+        Compilation = CSharpCompilation.Create(File.AssemblyName, Sources.AllTrees, references, CreateCompilationOptions());
+    }
+
+    private CSharpCompilationOptions CreateCompilationOptions()
+    {
+        var options = new CSharpCompilationOptions(
+            File.OutputKind,
+            allowUnsafe: File.AllowsUnsafe,
+            specificDiagnosticOptions: File.NoWarn.Select(id => KeyValuePair.Create(id, ReportDiagnostic.Suppress)),
+            concurrentBuild: false,
+            nullableContextOptions: File.IsNullable ? NullableContextOptions.Enable : NullableContextOptions.Disable
         );
+        return options.WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities);
+    }
 
     /// <summary>Extracts the facts of the project and runs the code rules on them.</summary>
     /// <param name="defaults">The settings to use where the project does not configure its own.</param>

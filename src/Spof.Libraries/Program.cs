@@ -47,26 +47,18 @@ File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), ThirdPartyNot
 
 // The index has one package per line: ID, version, assemblies and dependency IDs.
 var shippedIds = shipped.Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
-var lines = shipped
-    .Select(p =>
-        FormatIndexLine(
-            p.Id,
-            p.Version,
-            p.Assemblies.Select(a => GetOutputFileName(p, a)),
-            GetBundledDependencies(p.DependencyIds)
-        )
-    )
-    .Concat(
-        PackageStubs.PackageIdsByStubAssembly.SelectMany(
-            d => d.Value,
-            (d, id) => FormatIndexLine(id, "0", [d.Key + ".dll"], PackageStubs.ImpliedDependencies.GetValueOrDefault(id, []))
-        )
-    )
-    .Concat(
-        PackageStubs
-            .ImpliedDependencies.Where(b => !PackageStubs.PackageIdsByStubAssembly.ContainsKey(b.Key))
-            .Select(b => FormatIndexLine(b.Key, "", [], b.Value))
-    );
+var packageLines = shipped.Select(p =>
+    FormatIndexLine(p.Id, p.Version, p.Assemblies.Select(a => GetOutputFileName(p, a)), GetBundledDependencies(p.DependencyIds))
+);
+var stubLines = PackageStubs.PackageIdsByStubAssembly.SelectMany(
+    stub => stub.Value,
+    (stub, id) =>
+        FormatIndexLine(id, version: "0", [stub.Key + ".dll"], PackageStubs.ImpliedDependencies.GetValueOrDefault(id, []))
+);
+var dependencyOnlyLines = PackageStubs
+    .ImpliedDependencies.Where(p => !PackageStubs.PackageIdsByStubAssembly.ContainsKey(p.Key))
+    .Select(p => FormatIndexLine(p.Key, version: "", assemblies: [], p.Value));
+var lines = packageLines.Concat(stubLines).Concat(dependencyOnlyLines);
 File.WriteAllLines(Path.Combine(output, "index.txt"), lines.Order(StringComparer.Ordinal));
 
 static string FormatIndexLine(string id, string version, IEnumerable<string> assemblies, IEnumerable<string> dependencyIds) =>

@@ -103,13 +103,16 @@ internal static class ReferenceAssemblyWriter
     }
 
     /// <summary>Returns true for visible types and for the embedded compiler types that the public API references.</summary>
-    private static bool ShouldKeepType(TypeDefinition type) =>
-        type.Name == "<Module>"
-        || type.Namespace == "System.Runtime.CompilerServices"
-        || (
-            (type.IsPublic || type.IsNestedPublic || type.IsNestedFamily || type.IsNestedFamilyOrAssembly)
-            && (type.DeclaringType is null || ShouldKeepType(type.DeclaringType))
-        );
+    private static bool ShouldKeepType(TypeDefinition type)
+    {
+        if (type.Name == "<Module>" || type.Namespace == "System.Runtime.CompilerServices")
+        {
+            return true;
+        }
+
+        var isVisible = type.IsPublic || type.IsNestedPublic || type.IsNestedFamily || type.IsNestedFamilyOrAssembly;
+        return isVisible && (type.DeclaringType is null || ShouldKeepType(type.DeclaringType));
+    }
 
     private static bool IsVisible(MethodDefinition method) => method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly;
 
@@ -124,14 +127,22 @@ internal static class ReferenceAssemblyWriter
         }
     }
 
-    private static bool IsRelevantToBinding(TypeReference attribute) =>
-        attribute.FullName is "System.ParamArrayAttribute" or "System.Reflection.DefaultMemberAttribute"
-        || (
-            attribute.Namespace == "System.Runtime.CompilerServices"
-            && !attribute.Name.StartsWith("Nullable", StringComparison.Ordinal)
+    private static bool IsRelevantToBinding(TypeReference attribute)
+    {
+        if (attribute.FullName is "System.ParamArrayAttribute" or "System.Reflection.DefaultMemberAttribute")
+        {
+            return true;
+        }
+
+        if (attribute.Namespace != "System.Runtime.CompilerServices")
+        {
+            return false;
+        }
+
+        return !attribute.Name.StartsWith("Nullable", StringComparison.Ordinal)
             && !attribute.Name.EndsWith("StateMachineAttribute", StringComparison.Ordinal)
-            && attribute.Name is not ("CompilerGeneratedAttribute" or "InternalsVisibleToAttribute")
-        );
+            && attribute.Name is not ("CompilerGeneratedAttribute" or "InternalsVisibleToAttribute");
+    }
 
     private static void RetainWhere<T>(ICollection<T> items, Func<T, bool> shouldKeep)
     {

@@ -195,17 +195,22 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     /// </summary>
     public void ResolveUnlinkedEndpoints(string from, Component to)
     {
-        var matchingCalls = _unlinked
-            .Values.Where(u =>
-                u.From == from
-                && (u.Kind is not { } expectedKind || expectedKind == to.Kind || !(expectedKind.IsStore() || to.Kind.IsStore()))
-            )
-            .ToArray();
+        var matchingCalls = _unlinked.Values.Where(u => u.From == from && IsCompatibleKind(u.Kind, to.Kind)).ToArray();
         foreach (var call in matchingCalls)
         {
             _unlinked.Remove(UnlinkedEndpointKey.FromEndpoint(call));
             _resolvedEndpointCount++;
         }
+    }
+
+    private static bool IsCompatibleKind(ComponentKind? expected, ComponentKind actual)
+    {
+        if (expected is not { } expectedKind || expectedKind == actual)
+        {
+            return true;
+        }
+
+        return !expectedKind.IsStore() && !actual.IsStore();
     }
 
     public DeploymentTarget ToTarget(TargetRole role, ImmutableArray<EntryPoint> entryPoints, ImmutableArray<string> unreached)

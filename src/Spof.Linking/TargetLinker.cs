@@ -138,24 +138,26 @@ internal sealed class TargetLinker(
         ContainerDeclaration container
     )
     {
-        if (
-            workload.Unknowns.FirstOrDefault(u => u.What == UnknownFact.EnvironmentSubject) is { At: { } at } missing
-            && container is { IsInitContainer: false, Image: { } image }
-            && ProductImages.FindProductByImage(image) is null
-            && graph.GetProgram(component) is null
-        )
+        if (workload.Unknowns.FirstOrDefault(u => u.What == UnknownFact.EnvironmentSubject) is not { At: { } at } missing)
         {
-            graph.CountEndpoint(resolved: false);
-            graph.AddUnlinkedEndpoint(
-                new(
-                    $"{workload.Name}'s environment",
-                    missing.Reason,
-                    component.Id,
-                    [],
-                    [new(EvidenceLayer.Manifest, at, "envFrom")]
-                )
-            );
+            return;
         }
+
+        if (container is not { IsInitContainer: false, Image: { } image })
+        {
+            return;
+        }
+
+        if (ProductImages.FindProductByImage(image) is not null || graph.GetProgram(component) is not null)
+        {
+            return;
+        }
+
+        var evidence = new Evidence(EvidenceLayer.Manifest, at, "envFrom");
+        graph.CountEndpoint(resolved: false);
+        graph.AddUnlinkedEndpoint(
+            new($"{workload.Name}'s environment", missing.Reason, component.Id, Candidates: [], [evidence])
+        );
     }
 
     /// <summary>Links programs that no manifest deploys, using only their code and configuration files.</summary>

@@ -13,52 +13,52 @@ internal sealed class AddressFixAllProvider : FixAllProvider
     public override async Task<CodeAction?> GetFixAsync(FixAllContext fixAllContext)
     {
         var cancellationToken = fixAllContext.CancellationToken;
-        var diagnosticsByProject = (await SpofFixAllProvider.GetDiagnosticsInScopeAsync(fixAllContext).ConfigureAwait(false))
+        var diagnostics = await SpofFixAllProvider.GetDiagnosticsInScopeAsync(fixAllContext).ConfigureAwait(false);
+        var diagnosticsByProject = diagnostics
             .Where(d => d.Location.IsInSource && fixAllContext.DiagnosticIds.Contains(d.Id))
             .Select(d => (Diagnostic: d, Document: fixAllContext.Solution.GetDocument(d.Location.SourceTree)))
             .Where(p => p.Document is not null)
             .ToLookup(p => p.Document!.Project.Id);
 
         // Without a known equivalence key, apply whichever kind of fix each diagnostic offers.
-        var title = fixAllContext.CodeActionEquivalenceKey
-            is AddressMovePlanner.MoveToSettingsTitle
-                or AddressMovePlanner.KeepAsDefaultTitle
-            ? fixAllContext.CodeActionEquivalenceKey
-            : null;
+        var equivalenceKey = fixAllContext.CodeActionEquivalenceKey;
+        var isKnownKey = equivalenceKey is AddressMovePlanner.MoveToSettingsTitle or AddressMovePlanner.KeepAsDefaultTitle;
+        var title = isKnownKey ? equivalenceKey : null;
         var solution = fixAllContext.Solution;
         foreach (var projectDiagnostics in diagnosticsByProject)
         {
             var project = fixAllContext.Solution.GetProject(projectDiagnostics.Key)!;
             var planner = await CreatePlannerAsync(project, cancellationToken).ConfigureAwait(false);
-            foreach (
-                var documentDiagnostics in projectDiagnostics
-                    .ToLookup(p => p.Document!.Id, p => p.Diagnostic)
-                    .OrderBy(d => project.GetDocument(d.Key)!.Name, StringComparer.Ordinal)
-            )
+            var diagnosticsByDocument = projectDiagnostics
+                .ToLookup(p => p.Document!.Id, p => p.Diagnostic)
+                .OrderBy(d => project.GetDocument(d.Key)!.Name, StringComparer.Ordinal);
+            foreach (var documentDiagnostics in diagnosticsByDocument)
             {
                 var document = project.GetDocument(documentDiagnostics.Key)!;
-                if (
-                    await document.GetSyntaxRootAsync(cancellationToken).ConfigureAwait(false) is { } root
-                    && await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false) is { } model
-                )
+                if (await document.GetSyntaxRootAsync(cancellationToken).ConfigureAwait(false) is not { } root)
                 {
-                    solution = solution.WithDocumentSyntaxRoot(
-                        documentDiagnostics.Key,
-                        MoveAddresses(root, model, documentDiagnostics, planner, title)
-                    );
+                    continue;
                 }
+
+                if (await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false) is not { } model)
+                {
+                    continue;
+                }
+
+                var changedRoot = MoveAddresses(root, model, documentDiagnostics, planner, title);
+                solution = solution.WithDocumentSyntaxRoot(documentDiagnostics.Key, changedRoot);
             }
 
             solution = ApplySettingsChanges(solution, project, planner);
         }
 
-        return solution == fixAllContext.Solution
-            ? null
-            : CodeAction.Create(
-                title ?? AddressMovePlanner.KeepAsDefaultTitle,
-                _ => Task.FromResult(solution),
-                title ?? AddressMovePlanner.KeepAsDefaultTitle
-            );
+        if (solution == fixAllContext.Solution)
+        {
+            return null;
+        }
+
+        var actionTitle = title ?? AddressMovePlanner.KeepAsDefaultTitle;
+        return CodeAction.Create(actionTitle, _ => Task.FromResult(solution), equivalenceKey: actionTitle);
     }
 
     /// <summary>Creates a planner for the project, with no moves planned yet.</summary>
@@ -72,13 +72,20 @@ internal sealed class AddressFixAllProvider : FixAllProvider
         );
 
     /// <summary>Returns the solution with the moved addresses written to the project's <c>appsettings.json</c>.</summary>
-    public static Solution ApplySettingsChanges(Solution solution, Project project, AddressMovePlanner planner) =>
-        AppSettingsEditor.FindSettingsDocument(project) is { } file
-        && file.TryGetText(out var before)
-        && planner.SettingsText is { } settings
-        && settings != before
-            ? solution.WithAdditionalDocumentText(file.Id, settings)
-            : solution;
+    public static Solution ApplySettingsChanges(Solution solution, Project project, AddressMovePlanner planner)
+    {
+        if (AppSettingsEditor.FindSettingsDocument(project) is not { } file || !file.TryGetText(out var before))
+        {
+            return solution;
+        }
+
+        if (planner.SettingsText is not { } settings || settings == before)
+        {
+            return solution;
+        }
+
+        return solution.WithAdditionalDocumentText(file.Id, settings);
+    }
 
     private static SyntaxNode MoveAddresses(
         SyntaxNode root,

@@ -36,24 +36,33 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
     public AddressMove? PlanMove(Diagnostic diagnostic, SyntaxNode node, SemanticModel model, string? title = null)
     {
         node = node is ArgumentSyntax argument ? argument.Expression : node;
-        if (
-            node is not LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } literal
-            || !diagnostic.Properties.TryGetValue("host", out var host)
-            || host is null
-            || HardCodedAddressReferences.Find(literal, model) is not { Expressions.Count: > 0 } uses
-            || uses.Expressions.Any(place => ConfigurationAccessGenerator.FindConfigurationExpression(place, model) is null)
-        )
+        if (node is not LiteralExpressionSyntax literal || !literal.IsKind(SyntaxKind.StringLiteralExpression))
         {
             return null;
         }
 
-        // A connection string with a password belongs in a secret store, not in a file in the repository.
+        if (!diagnostic.Properties.TryGetValue("host", out var host) || host is null)
+        {
+            return null;
+        }
+
+        if (HardCodedAddressReferences.Find(literal, model) is not { Expressions.Count: > 0 } uses)
+        {
+            return null;
+        }
+
+        if (uses.Expressions.Any(place => ConfigurationAccessGenerator.FindConfigurationExpression(place, model) is null))
+        {
+            return null;
+        }
+
         var text = literal.Token.ValueText;
-        var (section, name) = (ChooseSectionName(text, diagnostic), CreateSettingName(host, text));
-        var moved =
-            canChangeSettings && SettingsText is not null && !MayHoldSecret(text)
-                ? AppSettingsEditor.AddSetting(SettingsText, section, name, text, _valuesByReservedKey)
-                : null;
+        var section = ChooseSectionName(text, diagnostic);
+        var name = CreateSettingName(host, text);
+
+        // A connection string with a password belongs in a secret store, not in a file in the repository.
+        var canMove = canChangeSettings && SettingsText is not null && !MayHoldSecret(text);
+        var moved = canMove ? AppSettingsEditor.AddSetting(SettingsText!, section, name, text, _valuesByReservedKey) : null;
         var kind = moved is null ? KeepAsDefaultTitle : MoveToSettingsTitle;
         if (title is not null && title != kind)
         {
@@ -63,26 +72,20 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
         if (moved is var (changed, movedKey))
         {
             SettingsText = changed;
-            return new(
-                kind,
-                uses.Expressions.ToDictionary(
-                    place => place,
-                    place => ConfigurationAccessGenerator.CreateReadExpression(movedKey, place, model)
-                ),
-                uses.Declaration
+            var reads = uses.Expressions.ToDictionary(
+                place => place,
+                place => ConfigurationAccessGenerator.CreateReadExpression(movedKey, place, model)
             );
+            return new(kind, reads, uses.Declaration);
         }
 
         var key = AppSettingsEditor.FindAvailableKey(SettingsText, section, name, text, _valuesByReservedKey);
         _valuesByReservedKey[key] = text;
-        return new(
-            kind,
-            uses.Expressions.ToDictionary(
-                place => place,
-                place => ConfigurationAccessGenerator.CreateReadWithDefault(key, place, model)
-            ),
-            null
+        var readsWithDefault = uses.Expressions.ToDictionary(
+            place => place,
+            place => ConfigurationAccessGenerator.CreateReadWithDefault(key, place, model)
         );
+        return new(kind, readsWithDefault, UnusedDeclaration: null);
     }
 
     /// <summary>

@@ -13,12 +13,15 @@ internal static class BuilderChainSyntax
     }
 
     /// <summary>Returns the next call in the chain, or null if the chain ends here.</summary>
-    public static InvocationExpressionSyntax? GetNextCall(ExpressionSyntax call) =>
-        call.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax next } access
-        && access.Expression == call
-        && next.Expression == access
-            ? next
-            : null;
+    public static InvocationExpressionSyntax? GetNextCall(ExpressionSyntax call)
+    {
+        if (call.Parent is not MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax next } access)
+        {
+            return null;
+        }
+
+        return access.Expression == call && next.Expression == access ? next : null;
+    }
 
     /// <summary>Returns the last consecutive call that returns a client builder, or null if the first call does not.</summary>
     public static InvocationExpressionSyntax? GetLastBuilderCall(

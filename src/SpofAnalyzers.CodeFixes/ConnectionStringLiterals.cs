@@ -7,14 +7,21 @@ internal static class ConnectionStringLiterals
     /// Returns the string literal at the diagnostic's first additional location. Returns null if the string is in another file,
     /// is concatenated, or is a raw string literal, whose formatting a fix would not preserve.
     /// </summary>
-    public static LiteralExpressionSyntax? FindLiteral(Diagnostic diagnostic, SyntaxNode root) =>
-        diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } location
-        && location.SourceTree == diagnostic.Location.SourceTree
-        && root.FullSpan.Contains(location.SourceSpan)
-        && root.FindNode(location.SourceSpan, getInnermostNodeForTie: true) is LiteralExpressionSyntax literal
-        && literal.Token.IsKind(SyntaxKind.StringLiteralToken)
-            ? literal
-            : null;
+    public static LiteralExpressionSyntax? FindLiteral(Diagnostic diagnostic, SyntaxNode root)
+    {
+        if (diagnostic.AdditionalLocations.FirstOrDefault() is not { IsInSource: true } location)
+        {
+            return null;
+        }
+
+        if (location.SourceTree != diagnostic.Location.SourceTree || !root.FullSpan.Contains(location.SourceSpan))
+        {
+            return null;
+        }
+
+        var node = root.FindNode(location.SourceSpan, getInnermostNodeForTie: true);
+        return node is LiteralExpressionSyntax literal && literal.Token.IsKind(SyntaxKind.StringLiteralToken) ? literal : null;
+    }
 
     /// <summary>Returns the literal with a new value, keeping its verbatim or regular form.</summary>
     public static LiteralExpressionSyntax WithStringValue(this LiteralExpressionSyntax literal, string text)

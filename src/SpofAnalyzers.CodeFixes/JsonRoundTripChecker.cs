@@ -50,13 +50,29 @@ internal static class JsonRoundTripChecker
     /// <summary>
     /// Returns true for a record that consists only of its primary constructor, without attributes or a base record.
     /// </summary>
-    private static bool IsImmutablePositionalRecord(INamedTypeSymbol record, HashSet<INamedTypeSymbol> records) =>
-        record.DeclaringSyntaxReferences is [var only]
-        && only.GetSyntax() is RecordDeclarationSyntax { Members: [], BaseList: null, ParameterList: { } parameters }
-        && parameters.Parameters.All(parameter => parameter.AttributeLists.Count == 0)
-        && record
+    private static bool IsImmutablePositionalRecord(INamedTypeSymbol record, HashSet<INamedTypeSymbol> records)
+    {
+        if (record.DeclaringSyntaxReferences is not [var only])
+        {
+            return false;
+        }
+
+        if (only.GetSyntax() is not RecordDeclarationSyntax { Members: [], BaseList: null, ParameterList: { } parameters })
+        {
+            return false;
+        }
+
+        if (parameters.Parameters.Any(parameter => parameter.AttributeLists.Count > 0))
+        {
+            return false;
+        }
+
+        var publicProperties = record
             .GetMembers()
             .OfType<IPropertySymbol>()
-            .Where(property => property.DeclaredAccessibility == Accessibility.Public)
-            .All(property => property.SetMethod is { IsInitOnly: true } && IsImmutable(property.Type, records));
+            .Where(property => property.DeclaredAccessibility == Accessibility.Public);
+        return publicProperties.All(property =>
+            property.SetMethod is { IsInitOnly: true } && IsImmutable(property.Type, records)
+        );
+    }
 }

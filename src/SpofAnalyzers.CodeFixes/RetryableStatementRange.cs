@@ -14,17 +14,14 @@ internal sealed record RetryableStatementRange(int StartIndex, int Count, bool I
     /// </summary>
     public static RetryableStatementRange? TryCreate(StatementSyntax first, BlockSyntax block, SemanticModel model)
     {
-        var function = block.FirstAncestorOrSelf<SyntaxNode>(n =>
-            n
-                is MemberDeclarationSyntax
-                    or LocalFunctionStatementSyntax
-                    or AnonymousFunctionExpressionSyntax
-                    or AccessorDeclarationSyntax
-        );
-        if (
-            GetFunctionSignature(function) is not var (body, returnType, isAsyncFunction)
-            || (function as MemberDeclarationSyntax)?.Parent is StructDeclarationSyntax
-        )
+        var function = block.FirstAncestorOrSelf<SyntaxNode>(IsFunctionOrMember);
+        if (GetFunctionSignature(function) is not var (body, returnType, isAsyncFunction))
+        {
+            return null;
+        }
+
+        // A lambda in a struct cannot capture 'this'.
+        if (function is MemberDeclarationSyntax { Parent: StructDeclarationSyntax })
         {
             return null;
         }
@@ -38,31 +35,71 @@ internal sealed record RetryableStatementRange(int StartIndex, int Count, bool I
             nodes.Any(n =>
                 n is YieldStatementSyntax or LabeledStatementSyntax or GotoStatementSyntax or LocalFunctionStatementSyntax
             )
-            || model.AnalyzeControlFlow(first, last) is not { Succeeded: true } flow
-            || !flow.ExitPoints.All(e => e is ReturnStatementSyntax)
-            || model.AnalyzeDataFlow(first, last) is not { Succeeded: true } data
-            || !WritesOnlyOwnVariables(data)
-            || !CanCaptureAllVariables(data)
         )
         {
             return null;
         }
 
-        var isAsync = nodes.Any(n =>
-            n is AwaitExpressionSyntax
-            || (n is LocalDeclarationStatementSyntax local && local.AwaitKeyword != default)
-            || (n is UsingStatementSyntax use && use.AwaitKeyword != default)
-            || (n is CommonForEachStatementSyntax each && each.AwaitKeyword != default)
-        );
+        if (
+            model.AnalyzeControlFlow(first, last) is not { Succeeded: true } flow
+            || !flow.ExitPoints.All(e => e is ReturnStatementSyntax)
+        )
+        {
+            return null;
+        }
+
+        if (model.AnalyzeDataFlow(first, last) is not { Succeeded: true } data)
+        {
+            return null;
+        }
+
+        if (!WritesOnlyOwnVariables(data) || !CanCaptureAllVariables(data))
+        {
+            return null;
+        }
+
+        var isAsync = nodes.Any(IsAwait);
         var returned = nodes.OfType<ReturnStatementSyntax>().ToList();
         var returnsValue = returned.Any(r => r.Expression is not null);
-        var hasCompatibleReturns = returnsValue
-            ? !flow.EndPointIsReachable
-                && GetResultType(returnType, isAsyncFunction, model) is { } result
-                && returned.All(r => HasExactType(r.Expression!, result, model))
-            : returned.Count == 0 || block == body;
-        return hasCompatibleReturns && (isAsyncFunction || !isAsync) ? new(start, count, isAsync, returnsValue) : null;
+        if (!HasCompatibleReturns() || (isAsync && !isAsyncFunction))
+        {
+            return null;
+        }
+
+        return new(start, count, isAsync, returnsValue);
+
+        bool HasCompatibleReturns()
+        {
+            if (!returnsValue)
+            {
+                return returned.Count == 0 || block == body;
+            }
+
+            if (flow.EndPointIsReachable || GetResultType(returnType, isAsyncFunction, model) is not { } result)
+            {
+                return false;
+            }
+
+            return returned.All(r => HasExactType(r.Expression!, result, model));
+        }
     }
+
+    private static bool IsFunctionOrMember(SyntaxNode node) =>
+        node
+            is MemberDeclarationSyntax
+                or LocalFunctionStatementSyntax
+                or AnonymousFunctionExpressionSyntax
+                or AccessorDeclarationSyntax;
+
+    private static bool IsAwait(SyntaxNode node) =>
+        node switch
+        {
+            AwaitExpressionSyntax => true,
+            LocalDeclarationStatementSyntax local => local.AwaitKeyword != default,
+            UsingStatementSyntax usingStatement => usingStatement.AwaitKeyword != default,
+            CommonForEachStatementSyntax loop => loop.AwaitKeyword != default,
+            _ => false,
+        };
 
     private static (BlockSyntax? Body, TypeSyntax ReturnType, bool IsAsync)? GetFunctionSignature(SyntaxNode? function) =>
         function switch

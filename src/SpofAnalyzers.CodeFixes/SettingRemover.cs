@@ -63,13 +63,18 @@ internal static class SettingRemover
         };
     }
 
-    private static ObjectCreationExpressionSyntax RemoveInitializer(ObjectCreationExpressionSyntax creation) =>
-        creation.ArgumentList is { } arguments
-            ? creation.WithArgumentList(arguments.WithoutTrailingTrivia()).WithInitializer(null)
-            : creation
-                .WithType(creation.Type.WithoutTrailingTrivia())
-                .WithArgumentList(SyntaxFactory.ArgumentList())
-                .WithInitializer(null);
+    private static ObjectCreationExpressionSyntax RemoveInitializer(ObjectCreationExpressionSyntax creation)
+    {
+        if (creation.ArgumentList is { } arguments)
+        {
+            return creation.WithArgumentList(arguments.WithoutTrailingTrivia()).WithInitializer(null);
+        }
+
+        return creation
+            .WithType(creation.Type.WithoutTrailingTrivia())
+            .WithArgumentList(SyntaxFactory.ArgumentList())
+            .WithInitializer(null);
+    }
 
     private static SyntaxNode? RemoveStatement(SyntaxNode root, StatementSyntax statement) =>
         statement.Parent switch

@@ -60,8 +60,15 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
         }
     }
 
-    private static string? GetRegionSystemName(string field) =>
-        RegionFieldPattern.Match(field) is { Success: true, Groups: var parts }
-            ? (parts["area"].Value + "-" + parts["side"].Value + "-" + parts["number"].Value).ToLowerInvariant()
-            : null;
+    private static string? GetRegionSystemName(string field)
+    {
+        var match = RegionFieldPattern.Match(field);
+        if (!match.Success)
+        {
+            return null;
+        }
+
+        var parts = match.Groups;
+        return $"{parts["area"].Value}-{parts["side"].Value}-{parts["number"].Value}".ToLowerInvariant();
+    }
 }

@@ -12,12 +12,21 @@ namespace SpofAnalyzers.CodeFixes;
 )]
 public sealed class Spof1006SettingsCodeFix() : SettingsFileCodeFix("SPOF1006", "Enable passive health checks")
 {
-    private protected override TextChange? CreateTextChange(string source, JsonValue root, Diagnostic diagnostic) =>
-        diagnostic.Properties.ContainsKey("lacksHealthCheck")
-        && FindClusterObject(root, diagnostic.Location.SourceSpan.Start) is { } cluster
-        && !cluster.Members.Any(m => HasName(m, "HealthCheck"))
-            ? JsonTextEditor.AppendProperty(source, cluster, "true", "HealthCheck", "Passive", "Enabled")
-            : null;
+    private protected override TextChange? CreateTextChange(string source, JsonValue root, Diagnostic diagnostic)
+    {
+        if (!diagnostic.Properties.ContainsKey("lacksHealthCheck"))
+        {
+            return null;
+        }
+
+        var cluster = FindClusterObject(root, diagnostic.Location.SourceSpan.Start);
+        if (cluster is null || cluster.Members.Any(member => HasName(member, "HealthCheck")))
+        {
+            return null;
+        }
+
+        return JsonTextEditor.AppendProperty(source, cluster, "true", "HealthCheck", "Passive", "Enabled");
+    }
 
     /// <summary>Returns the cluster object whose <c>Destinations</c> property contains the offset, or null.</summary>
     private static JsonValue? FindClusterObject(JsonValue root, int offset)

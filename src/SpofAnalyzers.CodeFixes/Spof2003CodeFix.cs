@@ -28,12 +28,18 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         SyntaxNode node
     )
     {
-        if (
-            node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
-            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || model.GetOperation(call, context.CancellationToken) is not IInvocationOperation operation
-            || operation.TargetMethod.Parameters.FirstOrDefault(IsProviderOptions) is not { } options
-        )
+        if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call)
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model?.GetOperation(call, context.CancellationToken) is not IInvocationOperation operation)
+        {
+            return;
+        }
+
+        if (operation.TargetMethod.Parameters.FirstOrDefault(IsProviderOptions) is not { } options)
         {
             return;
         }
@@ -47,13 +53,8 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         diagnostic.Properties.TryGetValue(Spof2003.ErrorNumberPropertyKey, out var errorNumber);
         if (diagnostic.AdditionalLocations.Count > 0)
         {
-            if (
-                diagnostic.AdditionalLocations is [var location]
-                && location.SourceTree == root.SyntaxTree
-                && root.FindNode(location.SourceSpan, getInnermostNodeForTie: true)
-                    is InvocationExpressionSyntax existingRetryCall
-                && AddRetriedErrorNumber(existingRetryCall, errorNumber!) is { } updatedRetryCall
-            )
+            var existingRetryCall = FindExistingRetryCall(diagnostic, root);
+            if (existingRetryCall is not null && AddRetriedErrorNumber(existingRetryCall, errorNumber!) is { } updatedRetryCall)
             {
                 RegisterNodeReplacement(context, diagnostic, Title, root, existingRetryCall, () => updatedRetryCall);
             }
@@ -61,15 +62,10 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             return;
         }
 
-        var enableRetryCall =
-            EnableRetryMethodName
-            + "("
-            + FormatErrorNumberArguments(((INamedTypeSymbol)options.Type).TypeArguments.Last(), errorNumber)
-            + ")";
-        if (
-            AddProviderOptionsCall(call, operation, options, enableRetryCall, model, context.CancellationToken)
-            is not { } callWithRetries
-        )
+        var optionsBuilderType = ((INamedTypeSymbol)options.Type).TypeArguments.Last();
+        var enableRetryCall = $"{EnableRetryMethodName}({FormatErrorNumberArguments(optionsBuilderType, errorNumber)})";
+        var callWithRetries = AddProviderOptionsCall(call, operation, options, enableRetryCall, model, context.CancellationToken);
+        if (callWithRetries is null)
         {
             return;
         }
@@ -82,6 +78,16 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 
         var warned = callWithRetries.WithAdditionalAnnotations(WarningAnnotation.Create(TransactionWarning));
         RegisterFix(context, diagnostic, Title + TransactionHint, () => root.ReplaceNode(call, warned), supportsFixAll: false);
+    }
+
+    private static InvocationExpressionSyntax? FindExistingRetryCall(Diagnostic diagnostic, SyntaxNode root)
+    {
+        if (diagnostic.AdditionalLocations is not [var location] || location.SourceTree != root.SyntaxTree)
+        {
+            return null;
+        }
+
+        return root.FindNode(location.SourceSpan, getInnermostNodeForTie: true) as InvocationExpressionSyntax;
     }
 
     /// <summary>
@@ -243,11 +249,16 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         }
     }
 
-    private static bool IsProviderOptions(IParameterSymbol parameter) =>
-        parameter.Type is INamedTypeSymbol { Name: "Action", TypeArguments: { Length: > 0 } types }
-        && types.Last().Name is var name
-        && name != "DbContextOptionsBuilder"
-        && name.EndsWith("DbContextOptionsBuilder", StringComparison.Ordinal);
+    private static bool IsProviderOptions(IParameterSymbol parameter)
+    {
+        if (parameter.Type is not INamedTypeSymbol { Name: "Action", TypeArguments: { Length: > 0 } types })
+        {
+            return false;
+        }
+
+        var name = types.Last().Name;
+        return name != "DbContextOptionsBuilder" && name.EndsWith("DbContextOptionsBuilder", StringComparison.Ordinal);
+    }
 
     private static string CreateLambdaParameterName(string parameter, SemanticModel model, int position)
     {

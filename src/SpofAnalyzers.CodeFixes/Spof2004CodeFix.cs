@@ -23,25 +23,29 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
         SyntaxNode node
     )
     {
+        var call = BuilderChainSyntax.GetInvocationForName(node);
         if (
-            BuilderChainSyntax.GetInvocationForName(node)
-                is not { Expression: MemberAccessExpressionSyntax { Expression: var database } } call
-            || !database
-                .DescendantNodesAndSelf()
-                .All(n => n is SimpleNameSyntax or MemberAccessExpressionSyntax or ThisExpressionSyntax)
-            || call.FirstAncestorOrSelf<StatementSyntax>(s => s is LocalDeclarationStatementSyntax or UsingStatementSyntax)
-                is not { Parent: BlockSyntax block } first
-            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || RetryableStatementRange.TryCreate(first, block, model) is not { } repeatable
+            call is not { Expression: MemberAccessExpressionSyntax { Expression: var database } }
+            || !IsMemberAccessChain(database)
         )
         {
             return;
         }
 
-        var changed = root.ReplaceNode(
-            block,
-            WrapInExecutionStrategy(block, repeatable, database, StatementExpander.GetEndOfLine(root))
-        );
+        var first = call.FirstAncestorOrSelf<StatementSyntax>(s => s is LocalDeclarationStatementSyntax or UsingStatementSyntax);
+        if (first is not { Parent: BlockSyntax block })
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model is null || RetryableStatementRange.TryCreate(first, block, model) is not { } repeatable)
+        {
+            return;
+        }
+
+        var wrappedBlock = WrapInExecutionStrategy(block, repeatable, database, StatementExpander.GetEndOfLine(root));
+        var changed = root.ReplaceNode(block, wrappedBlock);
         var final = UsingDirectiveEditor.AddUsingIfMissing(
             changed,
             model,
@@ -51,6 +55,11 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
         );
         RegisterFix(context, diagnostic, Title, () => final);
     }
+
+    private static bool IsMemberAccessChain(ExpressionSyntax expression) =>
+        expression
+            .DescendantNodesAndSelf()
+            .All(node => node is SimpleNameSyntax or MemberAccessExpressionSyntax or ThisExpressionSyntax);
 
     private static BlockSyntax WrapInExecutionStrategy(
         BlockSyntax block,

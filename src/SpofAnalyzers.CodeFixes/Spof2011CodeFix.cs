@@ -20,35 +20,36 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
         SyntaxNode node
     )
     {
+        var creation = node.FirstAncestorOrSelf<ObjectCreationExpressionSyntax>();
         if (
-            node.FirstAncestorOrSelf<ObjectCreationExpressionSyntax>()
-                is {
-                    Initializer: null,
-                    ArgumentList.Arguments: [{ Expression: not ImplicitObjectCreationExpressionSyntax } only]
-                } creation
-            && GetSimpleName(creation.Type) is { } name
-            && MultiNodePoolNames.TryGetValue(name.Identifier.ValueText, out var pool)
-            && await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && CanChangePoolType(creation, model, context.CancellationToken)
+            creation is not { Initializer: null, ArgumentList.Arguments: [var only] }
+            || only.Expression is ImplicitObjectCreationExpressionSyntax
         )
         {
-            RegisterNodeReplacement(context, diagnostic, Title, root, creation, () =>
-                creation
-                    .WithType(creation.Type.ReplaceNode(name, SyntaxFactory.IdentifierName(pool).WithTriviaFrom(name)))
-                    .WithArgumentList(
-                        SyntaxFactory.ArgumentList(
-                            SyntaxFactory.SingletonSeparatedList(
-                                SyntaxFactory.Argument(
-                                    CodeSnippets.ParseExpression(
-                                        "new[] { " + only.Expression.WithoutTrivia().ToFullString() + " }"
-                                    )
-                                )
-                            )
-                        )
-                    )
-                    .WithTrailingTrivia(creation.GetTrailingTrivia())
-            );
+            return;
         }
+
+        if (
+            GetSimpleName(creation.Type) is not { } name
+            || !MultiNodePoolNames.TryGetValue(name.Identifier.ValueText, out var pool)
+        )
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model is null || !CanChangePoolType(creation, model, context.CancellationToken))
+        {
+            return;
+        }
+
+        RegisterNodeReplacement(context, diagnostic, Title, root, creation, () =>
+        {
+            var poolType = creation.Type.ReplaceNode(name, SyntaxFactory.IdentifierName(pool).WithTriviaFrom(name));
+            var nodeArray = CodeSnippets.ParseExpression("new[] { " + only.Expression.WithoutTrivia().ToFullString() + " }");
+            var arguments = SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(nodeArray)));
+            return creation.WithType(poolType).WithArgumentList(arguments).WithTrailingTrivia(creation.GetTrailingTrivia());
+        });
     }
 
     private static IdentifierNameSyntax? GetSimpleName(TypeSyntax type) =>

@@ -55,11 +55,16 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
             return list.ReplaceNode(nullArgument.Expression, CodeSnippets.ParseExpression(QuorumQueueArgumentsCode));
         }
 
-        var name = SyntaxFactory.NameColon("arguments").WithTrailingTrivia(SyntaxFactory.Space);
-        return
+        var canAppendArgument =
             list.Arguments.Count >= 4
-            && list.Arguments.Skip(4).All(a => a.NameColon is { Name.Identifier.ValueText: not "arguments" })
-            ? list.AddArguments(SyntaxFactory.Argument(name, default, CodeSnippets.ParseExpression(QuorumQueueArgumentsCode)))
-            : null;
+            && list.Arguments.Skip(4).All(a => a.NameColon is { Name.Identifier.ValueText: not "arguments" });
+        if (!canAppendArgument)
+        {
+            return null;
+        }
+
+        var name = SyntaxFactory.NameColon("arguments").WithTrailingTrivia(SyntaxFactory.Space);
+        var value = CodeSnippets.ParseExpression(QuorumQueueArgumentsCode);
+        return list.AddArguments(SyntaxFactory.Argument(name, refKindKeyword: default, value));
     }
 }

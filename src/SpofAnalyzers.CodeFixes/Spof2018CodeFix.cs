@@ -20,23 +20,29 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
     {
         if (
             node.FirstAncestorOrSelf<StatementSyntax>()
-                is not LocalDeclarationStatementSyntax
-                {
-                    Parent: BlockSyntax,
-                    UsingKeyword.RawKind: 0,
-                    Declaration.Variables: [{ Initializer.Value: var value } variable]
-                } read
-            || !IsDirectCallResult(value, node)
-            || diagnostic.AdditionalLocations is not [var source, var place, ..]
-            || root.FindNode(place.SourceSpan).FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax write
-            || !IsDirectCallResult(write.Expression, root.FindNode(place.SourceSpan))
-            || write.Span.Contains(source.SourceSpan)
-            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || model.GetDeclaredSymbol(variable, context.CancellationToken)
-                is not ILocalSymbol { Type: { Name: not (nameof(Task) or nameof(ValueTask)) } type }
-            || type is IArrayTypeSymbol { ElementType.SpecialType: not SpecialType.System_Byte }
-            || !CanWrapInTryCatch(value, write.Expression, model)
+            is not LocalDeclarationStatementSyntax { Parent: BlockSyntax, UsingKeyword.RawKind: 0 } read
         )
+        {
+            return;
+        }
+
+        if (read.Declaration.Variables is not [{ Initializer.Value: var value } variable] || !IsDirectCallResult(value, node))
+        {
+            return;
+        }
+
+        if (FindCacheWrite(diagnostic, root) is not { } write)
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model?.GetDeclaredSymbol(variable, context.CancellationToken) is not ILocalSymbol { Type: { } type })
+        {
+            return;
+        }
+
+        if (!IsSupportedValueType(type) || !CanWrapInTryCatch(value, write.Expression, model))
         {
             return;
         }
@@ -83,6 +89,26 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
             }
         });
     }
+
+    private static ExpressionStatementSyntax? FindCacheWrite(Diagnostic diagnostic, SyntaxNode root)
+    {
+        if (diagnostic.AdditionalLocations is not [var source, var writeLocation, ..])
+        {
+            return null;
+        }
+
+        var writeNode = root.FindNode(writeLocation.SourceSpan);
+        if (writeNode.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax write)
+        {
+            return null;
+        }
+
+        return IsDirectCallResult(write.Expression, writeNode) && !write.Span.Contains(source.SourceSpan) ? write : null;
+    }
+
+    private static bool IsSupportedValueType(ITypeSymbol type) =>
+        type.Name is not (nameof(Task) or nameof(ValueTask))
+        && type is not IArrayTypeSymbol { ElementType.SpecialType: not SpecialType.System_Byte };
 
     /// <summary>
     /// Returns true if the catch blocks would hide only cache failures, and no other use of the cache is unprotected.

@@ -18,11 +18,19 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
         SyntaxNode node
     )
     {
+        if (diagnostic.Properties.Contains("dependencyKind", "grpc") || diagnostic.Properties.Contains("hasLongTimeout", "true"))
+        {
+            return;
+        }
+
+        if (BuilderChainSyntax.GetInvocationForName(node) is not { } registration)
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
         if (
-            diagnostic.Properties.Contains("dependencyKind", "grpc")
-            || diagnostic.Properties.Contains("hasLongTimeout", "true")
-            || BuilderChainSyntax.GetInvocationForName(node) is not { } registration
-            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
+            model is null
             || BuilderChainSyntax.GetLastBuilderCall(registration, model, context.CancellationToken) is not { } chain
         )
         {
@@ -72,34 +80,37 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
     {
         if (BuilderChainSyntax.IsResultDiscarded(chain, model, cancellationToken))
         {
-            return
-                ServiceDiscoveryChainSplitter.SplitIntoStatements(
-                    chain,
-                    _ => false,
-                    b => ResilienceHandlerGenerator.AddStandardHandler(b, isReadOnlyClient),
-                    model
-                )
-                    is { } statements
-                ? StatementExpander.ReplaceWithStatements(root, chain, statements)
-                : root.ReplaceNode(chain, ResilienceHandlerGenerator.AddStandardHandler(chain, isReadOnlyClient));
+            var split = ServiceDiscoveryChainSplitter.SplitIntoStatements(
+                chain,
+                _ => false,
+                b => ResilienceHandlerGenerator.AddStandardHandler(b, isReadOnlyClient),
+                model
+            );
+            if (split is { } statements)
+            {
+                return StatementExpander.ReplaceWithStatements(root, chain, statements);
+            }
+
+            return root.ReplaceNode(chain, ResilienceHandlerGenerator.AddStandardHandler(chain, isReadOnlyClient));
         }
 
         // In "var client = services.AddHttpClient(…)", the local must remain a client builder, so add a separate statement.
         if (
             chain.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable }
             || variable.Parent?.Parent is not LocalDeclarationStatementSyntax declaration
-            || ServiceDiscoveryChainSplitter.ContainsServiceDiscovery(BuilderChainSyntax.SplitChain(chain).Links)
         )
         {
             return null;
         }
 
+        if (ServiceDiscoveryChainSplitter.ContainsServiceDiscovery(BuilderChainSyntax.SplitChain(chain).Links))
+        {
+            return null;
+        }
+
         var builder = SyntaxFactory.IdentifierName(variable.Identifier.WithoutTrivia());
-        return InsertStatementAfter(
-            root,
-            declaration,
-            SyntaxFactory.ExpressionStatement(ResilienceHandlerGenerator.AddStandardHandler(builder, isReadOnlyClient))
-        );
+        var handlerCall = ResilienceHandlerGenerator.AddStandardHandler(builder, isReadOnlyClient);
+        return InsertStatementAfter(root, declaration, SyntaxFactory.ExpressionStatement(handlerCall));
     }
 
     private static SyntaxNode? InsertStatementAfter(SyntaxNode root, StatementSyntax statement, StatementSyntax added)

@@ -19,13 +19,29 @@ public sealed class Spof3002CodeFix() : SpofCodeFix("SPOF3002")
         SyntaxNode node
     )
     {
-        if (
-            diagnostic.Properties.Contains("canAddFallback", "true")
-            && BuilderChainSyntax.GetInvocationForName(node) is { } registration
-            && await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && FallbackHandlerGenerator.AddFallbackHandler(root, registration, addHandler: null, model, context.CancellationToken)
-                is { } changed
-        )
+        if (!diagnostic.Properties.Contains("canAddFallback", "true"))
+        {
+            return;
+        }
+
+        if (BuilderChainSyntax.GetInvocationForName(node) is not { } registration)
+        {
+            return;
+        }
+
+        if (await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model)
+        {
+            return;
+        }
+
+        var changed = FallbackHandlerGenerator.AddFallbackHandler(
+            root,
+            registration,
+            addHandler: null,
+            model,
+            context.CancellationToken
+        );
+        if (changed is not null)
         {
             RegisterFix(context, diagnostic, Title, () => changed, supportsFixAll: false);
         }

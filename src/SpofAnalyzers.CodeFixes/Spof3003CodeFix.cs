@@ -13,28 +13,30 @@ public sealed class Spof3003CodeFix() : SpofCodeFix("SPOF3003")
         SyntaxNode node
     )
     {
+        if (BuilderChainSyntax.GetInvocationForName(node) is not { Expression: MemberAccessExpressionSyntax access } handler)
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model is null || !ResilienceHandlerGenerator.IsPackageReferenced(model.Compilation))
+        {
+            return;
+        }
+
         if (
-            BuilderChainSyntax.GetInvocationForName(node)
-                is not { Expression: MemberAccessExpressionSyntax { Expression: var builder } } handler
-            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || !ResilienceHandlerGenerator.IsPackageReferenced(model.Compilation)
-            || !BuilderChainSyntax.IsHttpClientBuilder(builder, model, context.CancellationToken)
+            !BuilderChainSyntax.IsHttpClientBuilder(access.Expression, model, context.CancellationToken)
             || !BuilderChainSyntax.IsResultDiscarded(handler, model, context.CancellationToken)
         )
         {
             return;
         }
 
-        var access = (MemberAccessExpressionSyntax)handler.Expression;
+        var name = Microsoft.CodeAnalysis.CSharp.SyntaxFactory.IdentifierName("AddStandardResilienceHandler");
+        var arguments = ResilienceHandlerGenerator.CreateStandardHandlerArguments(isReadOnlyClient: false);
         var standard = handler
-            .WithExpression(
-                access.WithName(Microsoft.CodeAnalysis.CSharp.SyntaxFactory.IdentifierName("AddStandardResilienceHandler"))
-            )
-            .WithArgumentList(
-                ResilienceHandlerGenerator
-                    .CreateStandardHandlerArguments(isReadOnlyClient: false)
-                    .WithTriviaFrom(handler.ArgumentList)
-            );
+            .WithExpression(access.WithName(name))
+            .WithArgumentList(arguments.WithTriviaFrom(handler.ArgumentList));
         var changed = ResilienceHandlerGenerator.AddResilienceUsing(
             root.ReplaceNode(handler, standard),
             model,

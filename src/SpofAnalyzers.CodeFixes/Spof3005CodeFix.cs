@@ -16,24 +16,34 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
         SyntaxNode node
     )
     {
-        if (
-            BuilderChainSyntax.GetInvocationForName(node) is not { } handler
-            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || diagnostic.AdditionalLocations.FirstOrDefault() is not { IsInSource: true } discoveryLocation
-            || discoveryLocation.SourceTree != root.SyntaxTree
-            || BuilderChainSyntax.GetInvocationForName(root.FindNode(discoveryLocation.SourceSpan, getInnermostNodeForTie: true))
-                is not { } discoveryCall
-            || (
-                ReorderWithinChain(root, handler, discoveryCall, model, context.CancellationToken)
-                ?? SwapStatements(root, handler, discoveryCall)
-            )
-                is not { } changed
-        )
+        if (BuilderChainSyntax.GetInvocationForName(node) is not { } handler)
         {
             return;
         }
 
-        RegisterFix(context, diagnostic, Title, () => changed);
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model is null || FindDiscoveryCall(diagnostic, root) is not { } discoveryCall)
+        {
+            return;
+        }
+
+        var changed = ReorderWithinChain(root, handler, discoveryCall, model, context.CancellationToken)
+            ?? SwapStatements(root, handler, discoveryCall);
+        if (changed is not null)
+        {
+            RegisterFix(context, diagnostic, Title, () => changed);
+        }
+    }
+
+    private static InvocationExpressionSyntax? FindDiscoveryCall(Diagnostic diagnostic, SyntaxNode root)
+    {
+        var location = diagnostic.AdditionalLocations.FirstOrDefault();
+        if (location is not { IsInSource: true } || location.SourceTree != root.SyntaxTree)
+        {
+            return null;
+        }
+
+        return BuilderChainSyntax.GetInvocationForName(root.FindNode(location.SourceSpan, getInnermostNodeForTie: true));
     }
 
     private static SyntaxNode? ReorderWithinChain(
@@ -74,25 +84,33 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
         if (
             discovery.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax first
             || handler.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax second
-            || first == second
-            || GetBuilderVariableName(first) is not { } builder
-            || GetBuilderVariableName(second) is not { } other
-            || builder != other
         )
         {
             return null;
         }
 
-        var areSiblings =
-            first.Parent is GlobalStatementSyntax a && second.Parent is GlobalStatementSyntax b
-                ? a.Parent == b.Parent
-                : first.Parent == second.Parent;
-        if (!areSiblings)
+        if (first == second || !AreSiblings(first, second))
+        {
+            return null;
+        }
+
+        if (GetBuilderVariableName(first) is not { } builder || GetBuilderVariableName(second) != builder)
         {
             return null;
         }
 
         return root.ReplaceNodes([first, second], (old, _) => (old == first ? second : first).WithTriviaFrom(old));
+    }
+
+    private static bool AreSiblings(StatementSyntax first, StatementSyntax second)
+    {
+        // Each top-level statement has its own wrapper node.
+        if (first.Parent is GlobalStatementSyntax && second.Parent is GlobalStatementSyntax)
+        {
+            return first.Parent.Parent == second.Parent.Parent;
+        }
+
+        return first.Parent == second.Parent;
     }
 
     private static string? GetBuilderVariableName(ExpressionStatementSyntax statement) =>

@@ -29,10 +29,13 @@ public sealed class Spof3006CodeFix() : SpofCodeFix("SPOF3006")
     {
         var handler = CodeSnippets.ParseExpression(SocketsHandlerCode);
         var arguments = SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(handler)));
-        return creation is ObjectCreationExpressionSyntax { ArgumentList: null } named
-            ? named
+        if (creation is ObjectCreationExpressionSyntax { ArgumentList: null } named)
+        {
+            return named
                 .WithType(named.Type.WithoutTrailingTrivia())
-                .WithArgumentList(arguments.WithTrailingTrivia(named.Type.GetTrailingTrivia()))
-            : creation.WithArgumentList(arguments.WithTriviaFrom(creation.ArgumentList!));
+                .WithArgumentList(arguments.WithTrailingTrivia(named.Type.GetTrailingTrivia()));
+        }
+
+        return creation.WithArgumentList(arguments.WithTriviaFrom(creation.ArgumentList!));
     }
 }

@@ -22,25 +22,38 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
     )
     {
         var cancellationToken = context.CancellationToken;
+        if (!diagnostic.Properties.Contains("hasSharedCache", "true"))
+        {
+            return;
+        }
+
         if (
-            !diagnostic.Properties.Contains("hasSharedCache", "true")
-            || node is not VariableDeclaratorSyntax { Parent.Parent: FieldDeclarationSyntax declaration } variable
+            node is not VariableDeclaratorSyntax { Parent.Parent: FieldDeclarationSyntax declaration } variable
             || declaration is not { Declaration.Variables.Count: 1, Parent: ClassDeclarationSyntax owner }
-            || await context.Document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false) is not { } model
-            || model.GetDeclaredSymbol(variable, cancellationToken) is not IFieldSymbol field
-            || !IsPlainDictionary(field, variable, model, cancellationToken)
-            || !await CanInjectAsync(field.ContainingType, owner, context).ConfigureAwait(false)
         )
         {
             return;
         }
 
+        var model = await context.Document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
+        if (model?.GetDeclaredSymbol(variable, cancellationToken) is not IFieldSymbol field)
+        {
+            return;
+        }
+
+        if (!IsPlainDictionary(field, variable, model, cancellationToken))
+        {
+            return;
+        }
+
+        if (!await CanInjectAsync(field.ContainingType, owner, context).ConfigureAwait(false))
+        {
+            return;
+        }
+
         var valueType = ((INamedTypeSymbol)field.Type).TypeArguments[1];
-        if (
-            !await JsonRoundTripChecker
-                .CanCopyAsync(valueType, context.Document.Project.Solution, cancellationToken)
-                .ConfigureAwait(false)
-        )
+        var solution = context.Document.Project.Solution;
+        if (!await JsonRoundTripChecker.CanCopyAsync(valueType, solution, cancellationToken).ConfigureAwait(false))
         {
             return;
         }
@@ -59,7 +72,7 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
 
         RegisterFix(context, diagnostic, Title, () =>
         {
-            var editor = new SyntaxEditor(root, context.Document.Project.Solution.Services);
+            var editor = new SyntaxEditor(root, solution.Services);
             foreach (var (use, rewrite) in replacements.Select(r => r!.Value).OrderBy(r => r.Use.Span.Length))
             {
                 editor.ReplaceNode(use, (current, _) => rewrite(current).WithTriviaFrom(current));
@@ -88,12 +101,20 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
         CancellationToken cancellationToken
     )
     {
+        if (field is not { IsStatic: false, DeclaredAccessibility: Accessibility.Private })
+        {
+            return false;
+        }
+
         if (
-            field is not { IsStatic: false, DeclaredAccessibility: Accessibility.Private }
-            || field.Type is not INamedTypeSymbol { TypeArguments: [var key, _], DeclaringSyntaxReferences.IsEmpty: true } type
+            field.Type is not INamedTypeSymbol { TypeArguments: [var key, _], DeclaringSyntaxReferences.IsEmpty: true } type
             || type.Name is not ("Dictionary" or "ConcurrentDictionary")
-            || variable.Initializer is not { Value: var value }
         )
+        {
+            return false;
+        }
+
+        if (variable.Initializer is not { Value: var value })
         {
             return false;
         }
@@ -120,10 +141,18 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
         var derived = await SymbolFinder
             .FindDerivedClassesAsync(type, solution, cancellationToken: context.CancellationToken)
             .ConfigureAwait(false);
-        return !uses.Any(use => use.Definition is IMethodSymbol && use.Locations.Any())
-            && !derived.Any()
-            && !constructor.Parameters.Any(parameter => parameter.IsOptional || parameter.IsParams)
-            && !owner.Members.OfType<ConstructorDeclarationSyntax>().Any(declared => declared.Body is null);
+        var isConstructedDirectly = uses.Any(use => use.Definition is IMethodSymbol && use.Locations.Any());
+        if (isConstructedDirectly || derived.Any())
+        {
+            return false;
+        }
+
+        if (constructor.Parameters.Any(parameter => parameter.IsOptional || parameter.IsParams))
+        {
+            return false;
+        }
+
+        return owner.Members.OfType<ConstructorDeclarationSyntax>().All(declared => declared.Body is not null);
     }
 
     private static IOperation? GetConsumingOperation(

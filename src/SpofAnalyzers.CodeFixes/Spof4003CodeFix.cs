@@ -20,17 +20,26 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
             ? FindEnclosingCall(root.FindNode(other.SourceSpan))
             : null;
         var isExplicitMemoryCache = GetMethodName(memoryCacheCall) == "AddDistributedMemoryCache";
-        if (
-            diagnostic.Properties.ContainsKey("branch") // This branch runs only when Redis is not configured.
-            || (isExplicitMemoryCache ? memoryCacheCall : FindEnclosingCall(node))
-                is not { Expression: MemberAccessExpressionSyntax access } call
-            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || model.Compilation.GetTypeByMetadataName(
-                "Microsoft.Extensions.DependencyInjection.StackExchangeRedisCacheServiceCollectionExtensions"
-            )
-                is null
-            || ConfigurationAccessGenerator.FormatConnectionStringRead("Redis", call, model) is not { } connection
-        )
+
+        // A diagnostic with this property is in a branch that runs only when Redis is not configured.
+        if (diagnostic.Properties.ContainsKey("branch"))
+        {
+            return;
+        }
+
+        var call = isExplicitMemoryCache ? memoryCacheCall : FindEnclosingCall(node);
+        if (call is not { Expression: MemberAccessExpressionSyntax access })
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model is null || !IsRedisCacheReferenced(model.Compilation))
+        {
+            return;
+        }
+
+        if (ConfigurationAccessGenerator.FormatConnectionStringRead("Redis", call, model) is not { } connection)
         {
             return;
         }
@@ -51,12 +60,17 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
         {
             // Memory cache options have no Redis equivalent, so a call with arguments is left to the user.
             RegisterNodeReplacement(context, diagnostic, Title, root, call, () =>
-                call.WithExpression(
-                        access.WithName(SyntaxFactory.IdentifierName(AddRedisCacheMethodName).WithTriviaFrom(access.Name))
-                    )
-                    .WithArgumentList(redis.WithTriviaFrom(call.ArgumentList))
-            );
+            {
+                var name = SyntaxFactory.IdentifierName(AddRedisCacheMethodName).WithTriviaFrom(access.Name);
+                return call.WithExpression(access.WithName(name)).WithArgumentList(redis.WithTriviaFrom(call.ArgumentList));
+            });
         }
+    }
+
+    private static bool IsRedisCacheReferenced(Compilation compilation)
+    {
+        const string TypeName = "Microsoft.Extensions.DependencyInjection.StackExchangeRedisCacheServiceCollectionExtensions";
+        return compilation.GetTypeByMetadataName(TypeName) is not null;
     }
 
     private static InvocationExpressionSyntax? FindEnclosingCall(SyntaxNode? name) =>

@@ -14,29 +14,42 @@ public sealed class Spof4005CodeFix() : SpofCodeFix("SPOF4005")
     )
     {
         // Blazor Server circuits do not benefit from a backplane.
-        if (
-            node is SimpleNameSyntax { Identifier.ValueText: "AddSignalR" }
-            && node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
-            && await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && model.Compilation.GetTypeByMetadataName(
-                "Microsoft.Extensions.DependencyInjection.StackExchangeRedisDependencyInjectionExtensions"
-            )
-                is not null
-            && ConfigurationAccessGenerator.FormatConnectionStringRead("Redis", call, model) is { } connection
-        )
+        if (node is not SimpleNameSyntax { Identifier.ValueText: "AddSignalR" })
         {
-            RegisterNodeReplacement(context, diagnostic, Title, root, call, () =>
-                SyntaxFactory
-                    .InvocationExpression(
-                        SyntaxFactory.MemberAccessExpression(
-                            SyntaxKind.SimpleMemberAccessExpression,
-                            call.WithoutTrailingTrivia(),
-                            SyntaxFactory.IdentifierName("AddStackExchangeRedis")
-                        ),
-                        SyntaxFactory.ParseArgumentList($"({connection}!)")
-                    )
-                    .WithTrailingTrivia(call.GetTrailingTrivia())
-            );
+            return;
         }
+
+        if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call)
+        {
+            return;
+        }
+
+        var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+        if (model is null || !IsRedisBackplaneReferenced(model.Compilation))
+        {
+            return;
+        }
+
+        if (ConfigurationAccessGenerator.FormatConnectionStringRead("Redis", call, model) is { } connection)
+        {
+            RegisterNodeReplacement(context, diagnostic, Title, root, call, () => AppendRedisBackplane(call, connection));
+        }
+    }
+
+    private static bool IsRedisBackplaneReferenced(Compilation compilation)
+    {
+        const string TypeName = "Microsoft.Extensions.DependencyInjection.StackExchangeRedisDependencyInjectionExtensions";
+        return compilation.GetTypeByMetadataName(TypeName) is not null;
+    }
+
+    private static InvocationExpressionSyntax AppendRedisBackplane(InvocationExpressionSyntax call, string connection)
+    {
+        var method = SyntaxFactory.MemberAccessExpression(
+            SyntaxKind.SimpleMemberAccessExpression,
+            call.WithoutTrailingTrivia(),
+            SyntaxFactory.IdentifierName("AddStackExchangeRedis")
+        );
+        var arguments = SyntaxFactory.ParseArgumentList($"({connection}!)");
+        return SyntaxFactory.InvocationExpression(method, arguments).WithTrailingTrivia(call.GetTrailingTrivia());
     }
 }

@@ -15,20 +15,25 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
         SyntaxNode node
     )
     {
-        if (
-            node.FirstAncestorOrSelf<InvocationExpressionSyntax>()
-                is { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax app } } run
-            && run.FirstAncestorOrSelf<ExpressionStatementSyntax>() is { } runStatement
-            && GetSiblingStatements(runStatement) is { } statements
-            && statements
-                .OfType<LocalDeclarationStatementSyntax>()
-                .FirstOrDefault(d => GetBuilderName(d, app.Identifier.ValueText) is not null)
-                is { } buildStatement
-        )
+        var run = node.FirstAncestorOrSelf<InvocationExpressionSyntax>();
+        if (run is not { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax app } })
         {
-            RegisterFix(context, diagnostic, Title, () =>
-                AddHealthEndpoint(root, app.Identifier.ValueText, buildStatement, runStatement)
-            );
+            return Task.CompletedTask;
+        }
+
+        var runStatement = run.FirstAncestorOrSelf<ExpressionStatementSyntax>();
+        if (runStatement is null || GetSiblingStatements(runStatement) is not { } statements)
+        {
+            return Task.CompletedTask;
+        }
+
+        var appName = app.Identifier.ValueText;
+        var buildStatement = statements
+            .OfType<LocalDeclarationStatementSyntax>()
+            .FirstOrDefault(declaration => GetBuilderName(declaration, appName) is not null);
+        if (buildStatement is not null)
+        {
+            RegisterFix(context, diagnostic, Title, () => AddHealthEndpoint(root, appName, buildStatement, runStatement));
         }
 
         return Task.CompletedTask;
@@ -92,10 +97,17 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
     private static string? GetBuilderName(LocalDeclarationStatementSyntax declaration, string appName)
     {
         var variable = declaration.Declaration.Variables[0];
-        return
-            variable.Identifier.ValueText == appName
-            && variable.Initializer?.Value is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access }
-            && access is { Name.Identifier.ValueText: "Build", Expression: IdentifierNameSyntax builder }
+        if (variable.Identifier.ValueText != appName)
+        {
+            return null;
+        }
+
+        if (variable.Initializer?.Value is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access })
+        {
+            return null;
+        }
+
+        return access is { Name.Identifier.ValueText: "Build", Expression: IdentifierNameSyntax builder }
             ? builder.Identifier.ValueText
             : null;
     }

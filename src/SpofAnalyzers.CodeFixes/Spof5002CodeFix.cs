@@ -19,20 +19,35 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
     )
     {
         // The diagnostic's location is the mapping, and its first additional location is the condition.
-        if (
-            diagnostic.AdditionalLocations.FirstOrDefault() is { } reason
-            && root.FindNode(reason.SourceSpan).FirstAncestorOrSelf<IfStatementSyntax>()
-                is { Statement: BlockSyntax block, Parent: BlockSyntax or GlobalStatementSyntax } branch
-            && block.Span.Contains(node.Span)
-            && block.Statements.Where(IsHealthCheckMapping).ToArray() is { Length: > 0 } moved
-            && moved.Length == block.DescendantNodes().OfType<InvocationExpressionSyntax>().Count(c => IsHealthCheckMapping(c))
-            && !UsesBlockLocals(block, moved)
-        )
+        if (diagnostic.AdditionalLocations.FirstOrDefault() is not { } conditionLocation)
         {
-            RegisterFix(context, diagnostic, Title, () => MoveMappingsAfterBranch(root, branch, block, moved));
+            return Task.CompletedTask;
+        }
+
+        var branch = root.FindNode(conditionLocation.SourceSpan).FirstAncestorOrSelf<IfStatementSyntax>();
+        if (branch is not { Statement: BlockSyntax block, Parent: BlockSyntax or GlobalStatementSyntax })
+        {
+            return Task.CompletedTask;
+        }
+
+        if (!block.Span.Contains(node.Span))
+        {
+            return Task.CompletedTask;
+        }
+
+        var mappings = block.Statements.Where(IsHealthCheckMapping).ToArray();
+        if (mappings.Length > 0 && !HasNestedMappings(block, mappings) && !UsesBlockLocals(block, mappings))
+        {
+            RegisterFix(context, diagnostic, Title, () => MoveMappingsAfterBranch(root, branch, block, mappings));
         }
 
         return Task.CompletedTask;
+    }
+
+    private static bool HasNestedMappings(BlockSyntax block, StatementSyntax[] topLevelMappings)
+    {
+        var calls = block.DescendantNodes().OfType<InvocationExpressionSyntax>();
+        return calls.Count(call => IsHealthCheckMapping(call)) != topLevelMappings.Length;
     }
 
     private static SyntaxNode MoveMappingsAfterBranch(

@@ -141,8 +141,9 @@ internal sealed class SpofFixAllProvider : FixAllProvider
     private static FixAllContext WithEquivalenceKey(FixAllContext context, string key)
     {
         var diagnostics = new ForwardingDiagnosticProvider(context);
-        return context.Document is { } document
-            ? new FixAllContext(
+        if (context.Document is { } document)
+        {
+            return new FixAllContext(
                 document,
                 context.CodeFixProvider,
                 context.Scope,
@@ -150,16 +151,18 @@ internal sealed class SpofFixAllProvider : FixAllProvider
                 context.DiagnosticIds,
                 diagnostics,
                 context.CancellationToken
-            )
-            : new FixAllContext(
-                context.Project,
-                context.CodeFixProvider,
-                context.Scope,
-                key,
-                context.DiagnosticIds,
-                diagnostics,
-                context.CancellationToken
             );
+        }
+
+        return new FixAllContext(
+            context.Project,
+            context.CodeFixProvider,
+            context.Scope,
+            key,
+            context.DiagnosticIds,
+            diagnostics,
+            context.CancellationToken
+        );
     }
 
     private sealed class ForwardingDiagnosticProvider(FixAllContext context) : FixAllContext.DiagnosticProvider

@@ -204,15 +204,14 @@ internal static class RiskAcceptance
         var targets = assessment.System.Targets.ToDictionary(t => t.Id, StringComparer.Ordinal);
         return assessment
             .Findings.GroupBy(f => f.TargetId ?? NoTargetKey, StringComparer.Ordinal)
-            .ToDictionary(
-                g => g.Key,
-                g =>
-                    (targets.TryGetValue(g.Key, out var target) ? NamedNode.GetAllInTarget(target) : [])
-                        .Concat(g.Select(f => new NamedNode(f.NodeId, f.NodeName, [])))
-                        .DistinctBy(n => n.Id)
-                        .ToArray(),
-                StringComparer.Ordinal
-            );
+            .ToDictionary(findings => findings.Key, GetNamedNodes, StringComparer.Ordinal);
+
+        NamedNode[] GetNamedNodes(IGrouping<string, Finding> findings)
+        {
+            var targetNodes = targets.TryGetValue(findings.Key, out var target) ? NamedNode.GetAllInTarget(target) : [];
+            var findingNodes = findings.Select(f => new NamedNode(f.NodeId, f.NodeName, []));
+            return [.. targetNodes.Concat(findingNodes).DistinctBy(n => n.Id)];
+        }
     }
 
     /// <summary>Returns the names of the entry points that the finding takes down and that the entry does not cover.</summary>

@@ -117,18 +117,9 @@ internal sealed class FixAdvisor
         while (remainingIds.Count > 0)
         {
             var next = remainingIds
-                .Select(id => (Id: id, Target: _fixes[id].Apply(target)))
-                .Select(t =>
-                    (
-                        t.Id,
-                        t.Target,
-                        Effect: chosen.Count == 0
-                            ? advice.First(a => a.Id == t.Id).Effect
-                            : ComputeEffect(t.Target, [.. chosen, t.Id])
-                    )
-                )
+                .Select(EvaluateFix)
                 .Where(t => t.Effect.Cost <= budget && IsImprovement(t.Effect, effect))
-                .OrderByDescending(t => (t.Effect.Worth - effect.Worth) / getCostDivisor(t.Effect.Cost - effect.Cost))
+                .OrderByDescending(t => GetAddedWorthPerCost(t.Effect))
                 .ThenByDescending(t => t.Effect.Removes.Length)
                 .FirstOrDefault();
             if (next.Id is null)
@@ -147,6 +138,17 @@ internal sealed class FixAdvisor
             Chosen = [.. chosen],
             Effect = effect,
         };
+
+        (string Id, DeploymentTarget Target, ChangeEffect Effect) EvaluateFix(string id)
+        {
+            var fixedTarget = _fixes[id].Apply(target);
+            var totalEffect =
+                chosen.Count == 0 ? advice.First(a => a.Id == id).Effect : ComputeEffect(fixedTarget, [.. chosen, id]);
+            return (id, fixedTarget, totalEffect);
+        }
+
+        double GetAddedWorthPerCost(ChangeEffect candidate) =>
+            (candidate.Worth - effect.Worth) / getCostDivisor(candidate.Cost - effect.Cost);
     }
 
     /// <summary>

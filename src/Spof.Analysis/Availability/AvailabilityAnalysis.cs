@@ -234,17 +234,19 @@ internal sealed class AvailabilityAnalysis
             .NodeIds.Select(_index.IndexOf)
             .Where(number => number >= 0)
             .Select(number => _index.Components[number])
-            .FirstOrDefault(c =>
-                c
-                    is {
-                        Instances.IsUnknown: true,
-                        Availability: null,
-                        Kind: not ComponentKind.ThirdParty,
-                        Cloud: not { IsManaged: true }
-                    }
-                && !c.Id.StartsWith("host:", StringComparison.Ordinal)
-            )
+            .FirstOrDefault(IsDeployedWithUnknownReplicaCount)
             ?.Name;
+
+    private static bool IsDeployedWithUnknownReplicaCount(Component component)
+    {
+        if (component is not { Instances.IsUnknown: true, Availability: null })
+        {
+            return false;
+        }
+
+        return component is { Kind: not ComponentKind.ThirdParty, Cloud: not { IsManaged: true } }
+            && !component.Id.StartsWith("host:", StringComparison.Ordinal);
+    }
 
     // A billionth of a percent is a third of a millisecond per year. Further digits differ between machines.
     public static double ToAvailabilityPercent(double unavailability) => Math.Round(100 * (1 - unavailability), 9);

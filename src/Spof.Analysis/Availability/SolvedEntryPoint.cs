@@ -97,16 +97,14 @@ internal sealed class SolvedEntryPoint
             return [];
         }
 
+        var shares = Enumerable
+            .Range(0, events.Length)
+            .GroupBy(e => (_tree.Events[e].Failure.Class, _tree.Events[e].Failure.NodeId))
+            .Select(g => CreateShare(g.Key.Class, g.Key.NodeId, [.. g]))
+            .Where(s => s.Criticality >= MinCriticality);
         return
         [
-            .. Enumerable
-                .Range(0, events.Length)
-                .GroupBy(e => (_tree.Events[e].Failure.Class, _tree.Events[e].Failure.NodeId))
-                .Select(g => CreateShare(g.Key.Class, g.Key.NodeId, [.. g]))
-                .Where(s => s.Criticality >= MinCriticality)
-                .OrderByDescending(s => s.MinutesPerYear)
-                .ThenBy(s => s.NodeId, StringComparer.Ordinal)
-                .ThenBy(s => s.Class),
+            .. shares.OrderByDescending(s => s.MinutesPerYear).ThenBy(s => s.NodeId, StringComparer.Ordinal).ThenBy(s => s.Class),
         ];
 
         AvailabilityShare CreateShare(FailureClass failureClass, string node, int[] eventIndexes)
@@ -120,12 +118,12 @@ internal sealed class SolvedEntryPoint
             return new AvailabilityShare(
                 failureClass,
                 node,
-                ReportRounding.RoundToSixDigits((top - without) * EntryPointAvailability.MinutesInYear),
-                ReportRounding.RoundToSixDigits(birnbaum),
-                ReportRounding.RoundToSixDigits((top - without) / top),
-                ReportRounding.RoundToSixDigits(fussellVesely),
-                ReportRounding.RoundToSixDigits(with / top),
-                without > top * RelativeTolerance ? ReportRounding.RoundToSixDigits(top / without) : null
+                MinutesPerYear: ReportRounding.RoundToSixDigits((top - without) * EntryPointAvailability.MinutesInYear),
+                Birnbaum: ReportRounding.RoundToSixDigits(birnbaum),
+                Criticality: ReportRounding.RoundToSixDigits((top - without) / top),
+                FussellVesely: ReportRounding.RoundToSixDigits(fussellVesely),
+                RiskAchievementWorth: ReportRounding.RoundToSixDigits(with / top),
+                RiskReductionWorth: without > top * RelativeTolerance ? ReportRounding.RoundToSixDigits(top / without) : null
             );
         }
 

@@ -16,12 +16,7 @@ internal sealed class ComponentCallGraph
         _callsByCaller = [.. index.Components.Select(_ => new List<ComponentCall>())];
         foreach (var dependency in index.Target.Dependencies)
         {
-            // A call made by a route is attributed to the program that contains the route.
-            var own = index.IndexOf(dependency.From);
-            var from =
-                own < 0 || index.Components[own].PartOf is not { } program || dependency.Targets.Contains(program)
-                    ? own
-                    : index.IndexOf(program);
+            var from = FindCaller(index, dependency);
             if (from < 0 || !IsOnRequestPath(dependency, index.BackgroundRoles[from]))
             {
                 continue;
@@ -47,6 +42,18 @@ internal sealed class ComponentCallGraph
         }
 
         StronglyConnectedGroups = FindStronglyConnectedGroups(index, _callsByCaller);
+    }
+
+    /// <summary>Returns the index of the caller. A call made by a route is attributed to the program that contains the route.</summary>
+    private static int FindCaller(TargetIndex index, Dependency dependency)
+    {
+        var source = index.IndexOf(dependency.From);
+        if (source < 0 || index.Components[source].PartOf is not { } program)
+        {
+            return source;
+        }
+
+        return dependency.Targets.Contains(program) ? source : index.IndexOf(program);
     }
 
     public TargetIndex Index { get; }

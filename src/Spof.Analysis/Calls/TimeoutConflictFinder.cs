@@ -53,13 +53,16 @@ internal static class TimeoutConflictFinder
     /// counts with its longest timeout, because it is unknown which client a request uses. Callers with an unknown timeout are
     /// skipped.
     /// </summary>
-    private static ComponentCall? FindCallWithShortestTimeout(IEnumerable<ComponentCall> callers) =>
-        callers
-            .GroupBy(h => h.From)
-            .Where(g => g.All(h => h.ClientResilience?.TimeoutSeconds is not null))
-            .Select(g => g.MaxBy(h => h.ClientResilience!.TimeoutSeconds)!)
-            .OrderByDescending(h => h.ClientResilience!.DefaultLimit is null)
-            .ThenBy(h => h.ClientResilience!.TimeoutSeconds)
-            .ThenBy(h => h.From)
+    private static ComponentCall? FindCallWithShortestTimeout(IEnumerable<ComponentCall> callers)
+    {
+        var longestCallPerCaller = callers
+            .GroupBy(call => call.From)
+            .Where(calls => calls.All(call => call.ClientResilience?.TimeoutSeconds is not null))
+            .Select(calls => calls.MaxBy(call => call.ClientResilience!.TimeoutSeconds)!);
+        return longestCallPerCaller
+            .OrderByDescending(call => call.ClientResilience!.DefaultLimit is null)
+            .ThenBy(call => call.ClientResilience!.TimeoutSeconds)
+            .ThenBy(call => call.From)
             .FirstOrDefault();
+    }
 }

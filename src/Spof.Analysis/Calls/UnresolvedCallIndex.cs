@@ -23,16 +23,14 @@ internal sealed class UnresolvedCallIndex
     public UnresolvedCallIndex(TargetIndex index)
     {
         _index = index;
-        var uses = (
+        var usesOnRequestPath =
             from call in index.Target.Unlinked
             where call is { IsProject: false, IsSoft: false }
             from use in call.GetUses()
             let caller = index.IndexOf(use.ComponentId)
             where caller >= 0 && CanAffectRequests(use.Strength, use.Phase, index.BackgroundRoles[caller])
-            select (Call: call, Caller: caller)
-        )
-            .Distinct()
-            .ToArray();
+            select (Call: call, Caller: caller);
+        var uses = usesOnRequestPath.Distinct().ToArray();
         _calls = Array.ConvertAll(uses, use => use.Call);
         _callers = Array.ConvertAll(uses, use => use.Caller);
         _callsByEntryPoint = _calls.Length == 0 ? [] : FindCallsByEntryPoint();

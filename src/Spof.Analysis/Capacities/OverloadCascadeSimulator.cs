@@ -75,10 +75,9 @@ internal sealed class OverloadCascadeSimulator
         for (var round = 1; ; round++)
         {
             PropagateFailures(failedInstances, overloaded);
-            var newOverloads = failedInstances
-                .Keys.Concat(GetComponentsDownForReads().SelectMany(_loadRedistribution.GetAlternatives))
-                .Distinct()
-                .Order()
+            var alternatives = GetComponentsDownForReads().SelectMany(_loadRedistribution.GetAlternatives);
+            var candidates = failedInstances.Keys.Concat(alternatives).Distinct().Order();
+            var newOverloads = candidates
                 .Where(c => _capacityByComponent.ContainsKey(c) && !IsDown(c))
                 .Select(c => (Component: c, Step: FindOverload(c, failedInstances, round)))
                 .Where(n => n.Step is not null)
@@ -89,7 +88,11 @@ internal sealed class OverloadCascadeSimulator
                 return (steps.ToImmutable(), stops, [.. stops.Where(s => !downBeforeOverload.Contains(s))]);
             }
 
-            downBeforeOverload = round == 1 ? [.. GetDownEntryPoints()] : downBeforeOverload;
+            if (round == 1)
+            {
+                downBeforeOverload = [.. GetDownEntryPoints()];
+            }
+
             steps.AddRange(newOverloads.Select(n => n.Step!));
             overloaded.UnionWith(newOverloads.Select(n => n.Component));
         }
@@ -205,9 +208,12 @@ internal sealed class OverloadCascadeSimulator
     private static (Capacity, int)? GetKnownCapacity(Component component, AnalysisCase reading)
     {
         var instances = Redundancy.IsThirdParty(component) ? 1 : component.Instances.Min ?? 0;
-        var isKnown =
-            component.Capacity is { Most: not null } capacity
-            && (capacity.Source == LoadSource.Declared ? component.Instances.IsExact : reading == AnalysisCase.WorstCase);
-        return component.CanFail && isKnown && instances > 0 ? (component.Capacity!, instances) : null;
+        if (!component.CanFail || instances <= 0 || component.Capacity is not { Most: not null } capacity)
+        {
+            return null;
+        }
+
+        var isKnown = capacity.Source == LoadSource.Declared ? component.Instances.IsExact : reading == AnalysisCase.WorstCase;
+        return isKnown ? (capacity, instances) : null;
     }
 }

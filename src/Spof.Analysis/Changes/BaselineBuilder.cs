@@ -44,30 +44,31 @@ public static class BaselineBuilder
             .ToDictionary();
         return assessment
             .AnalyzedFindings.Where(f => !ChangeRuleIds.Contains(f.RuleId))
-            .Select(f => new BaselineFinding(
-                f.RuleId,
-                f.NodeId,
-                f.NodeName,
-                f.TargetId,
-                f.Class,
-                f.Level,
-                f.IsAccepted,
-                instances.GetValueOrDefault((f.TargetId, f.NodeId)),
-                f.PrimaryEvidence?.At.Path,
-                f.Stops,
-                f.Fingerprint
-            )
-            {
-                CheckedDependencies = int.TryParse(
-                    f.Properties.GetValueOrDefault(HealthCheckFindings.CheckedDependenciesProperty),
-                    out var count
-                )
-                    ? count
-                    : null,
-            })
+            .Select(CreateBaselineFinding)
             .OrderBy(f => f.RuleId, StringComparer.Ordinal)
             .ThenBy(f => f.NodeId, StringComparer.Ordinal)
             .ThenBy(f => f.Fingerprint, StringComparer.Ordinal);
+
+        BaselineFinding CreateBaselineFinding(Finding finding)
+        {
+            var checkedDependencies = finding.Properties.GetValueOrDefault(HealthCheckFindings.CheckedDependenciesProperty);
+            return new BaselineFinding(
+                finding.RuleId,
+                finding.NodeId,
+                finding.NodeName,
+                finding.TargetId,
+                finding.Class,
+                finding.Level,
+                finding.IsAccepted,
+                instances.GetValueOrDefault((finding.TargetId, finding.NodeId)),
+                finding.PrimaryEvidence?.At.Path,
+                finding.Stops,
+                finding.Fingerprint
+            )
+            {
+                CheckedDependencies = int.TryParse(checkedDependencies, out var count) ? count : null,
+            };
+        }
     }
 
     private static BaselineTarget DescribeTarget(DeploymentTarget target) =>

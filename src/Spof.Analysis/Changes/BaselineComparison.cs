@@ -89,16 +89,18 @@ public sealed class BaselineComparison
                 (t, e) => (Key: ((string?)t.TargetId, e.EntryPointId), Estimate: e)
             )
             .GroupBy(e => e.Key, e => e.Estimate)
-            .ToDictionary(
-                modes => modes.Key,
-                modes =>
-                    (
-                        modes.All(e => e.Percent is not null)
-                            ? EntryPointAvailability.GetDowntimeMinutesPerYear(modes.Min(e => e.Percent!.Value))
-                            : (double?)null,
-                        modes.All(e => e.IsStated)
-                    )
-            );
+            .ToDictionary(modes => modes.Key, GetWorstDowntime);
+
+    private static (double? Minutes, bool IsStated) GetWorstDowntime(IEnumerable<EntryPointAvailability> estimates)
+    {
+        double? minutes = null;
+        if (estimates.All(e => e.Percent is not null))
+        {
+            minutes = EntryPointAvailability.GetDowntimeMinutesPerYear(estimates.Min(e => e.Percent!.Value));
+        }
+
+        return (minutes, estimates.All(e => e.IsStated));
+    }
 
     private Assessment CompareWithBaseline(Func<Assessment, Assessment> applySettings)
     {
@@ -164,10 +166,15 @@ public sealed class BaselineComparison
         };
     }
 
-    private IEnumerable<DowntimeChange> GetSortedDowntimeChanges() =>
-        _baseline.Source is { } source
-            ? FindDowntimeChanges(source).Distinct().OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)
-            : Enumerable.Empty<DowntimeChange>();
+    private IEnumerable<DowntimeChange> GetSortedDowntimeChanges()
+    {
+        if (_baseline.Source is not { } source)
+        {
+            return [];
+        }
+
+        return FindDowntimeChanges(source).Distinct().OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before);
+    }
 
     /// <summary>Returns the coverage of the baseline if the change reduced it; otherwise, null.</summary>
     private double? GetBaselineCoverageIfReduced()
@@ -279,55 +286,66 @@ public sealed class BaselineComparison
             : [.. _serviceMapsByTarget[targetId!].Value.GetImpactOfEntryPoints(entryPointIds).Select(s => s.Describe())];
 
     /// <summary>Returns the baseline entry points that served some of the same requests, matched by ID or else by name.</summary>
-    private IEnumerable<BaselineEntryPoint> FindBaselineEntryPoints(string? target, EntryPoint now) =>
-        _baselineEntryPointsById[(target, GetBaseEntryPointId(now.Id, now.Routes))]
-            .DefaultIfEmpty()
-            .SelectMany(known =>
-                known is not null ? [known] : _baselineEntryPointsByName[now.Name].Where(e => e.TargetId == target)
-            )
-            .Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
+    private IEnumerable<BaselineEntryPoint> FindBaselineEntryPoints(string? target, EntryPoint now)
+    {
+        var matches = _baselineEntryPointsById[(target, GetBaseEntryPointId(now.Id, now.Routes))];
+        if (!matches.Any())
+        {
+            matches = _baselineEntryPointsByName[now.Name].Where(e => e.TargetId == target);
+        }
+
+        return matches.Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
+    }
 
     private IEnumerable<DowntimeChange> FindDowntimeChanges(Assessment source)
     {
         var (before, now) = (GetDowntimesByEntryPoint(source), GetDowntimesByEntryPoint(_current));
-        return from entryPoint in _entryPoints
-            let earlier = FindBaselineEntryPoints(entryPoint.Key.Target, entryPoint.Value)
+        return _entryPoints.Select(pair => FindChange(pair.Key, pair.Value)).OfType<DowntimeChange>();
+
+        DowntimeChange? FindChange((string? Target, string Id) key, EntryPoint entryPoint)
+        {
+            var earlier = FindBaselineEntryPoints(key.Target, entryPoint)
                 .Select(e => before.GetValueOrDefault((e.TargetId, e.Id)))
                 .OrderBy(e => e.Minutes ?? double.MaxValue)
-                .ToArray()
-            where earlier.Length > 0
-            let estimate = now.GetValueOrDefault(entryPoint.Key)
-            let change = new DowntimeChange(
-                _serviceMapsByTarget[entryPoint.Key.Target!].Value.GetLabel(entryPoint.Value),
+                .ToArray();
+            if (earlier.Length == 0)
+            {
+                return null;
+            }
+
+            var estimate = now.GetValueOrDefault(key);
+            var label = _serviceMapsByTarget[key.Target!].Value.GetLabel(entryPoint);
+            var change = new DowntimeChange(
+                label,
                 earlier[0].Minutes,
                 estimate.Minutes,
                 earlier[0].IsStated && estimate.IsStated
-            )
-            where
-                DowntimeFormatter.FormatPerYear(change.Before, change.IsStated)
-                != DowntimeFormatter.FormatPerYear(change.Now, change.IsStated)
-            select change;
+            );
+            var textBefore = DowntimeFormatter.FormatPerYear(change.Before, change.IsStated);
+            var textNow = DowntimeFormatter.FormatPerYear(change.Now, change.IsStated);
+            return textBefore == textNow ? null : change;
+        }
     }
 
     private IEnumerable<ComponentChange> FindComponentChanges(Assessment source)
     {
         var hasSeveralTargets = _targetIds.Count > 1;
-        var (before, now) = (
-            GetComponentsThatCanFail(source).ToLookup(GetMatchKey, p => p.Part),
-            GetComponentsThatCanFail(_current).ToLookup(GetMatchKey, p => p.Part)
-        );
-        return from key in now.Concat(before).Select(same => same.Key).Distinct()
-            let was = before[key].FirstOrDefault()
-            let part = now[key].FirstOrDefault()
-            where $"{was?.Instances}" != $"{part?.Instances}"
-            let either = part ?? was!
-            select new ComponentChange(
-                either.Id,
-                either.Name,
-                either.Kind == ComponentKind.ThirdParty,
-                was?.Instances,
-                part?.Instances
-            );
+        var before = GetComponentsThatCanFail(source).ToLookup(GetMatchKey, p => p.Part);
+        var now = GetComponentsThatCanFail(_current).ToLookup(GetMatchKey, p => p.Part);
+        var keys = now.Concat(before).Select(same => same.Key).Distinct();
+        return keys.Select(key => FindChange(before[key].FirstOrDefault(), now[key].FirstOrDefault())).OfType<ComponentChange>();
+
+        static ComponentChange? FindChange(Component? previous, Component? current)
+        {
+            if ($"{previous?.Instances}" == $"{current?.Instances}")
+            {
+                return null;
+            }
+
+            var component = current ?? previous!;
+            var isThirdParty = component.Kind == ComponentKind.ThirdParty;
+            return new ComponentChange(component.Id, component.Name, isThirdParty, previous?.Instances, current?.Instances);
+        }
 
         (string?, string) GetMatchKey((string Target, Component Part) one) =>
             (hasSeveralTargets ? one.Target : null, one.Part.Name);

@@ -269,12 +269,12 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         var addedKinds = diff.Components.Where(IsAdded).Select(c => c.Facts.Kind).ToHashSet();
         return from target in diff.Targets
             from store in target.Target.Unreached.Select(target.FindComponent).OfType<ComponentState>()
-            where
-                store.Facts.Kind.IsStore()
-                && diff.FindBaselineComponent(store)?.Usage == ComponentUsage.Required
-                && !addedKinds.Contains(store.Facts.Kind)
+            where WasRequiredStore(store) && !addedKinds.Contains(store.Facts.Kind)
             let problem = $"'{store.Facts.Name}' was required, and now no caller is found."
             select ChangeFinding.Create(ChangeRuleIds.NewUnknown, store, problem, Fix, store.Component.Evidence);
+
+        bool WasRequiredStore(ComponentState component) =>
+            component.Facts.Kind.IsStore() && diff.FindBaselineComponent(component)?.Usage == ComponentUsage.Required;
     }
 
     /// <summary>

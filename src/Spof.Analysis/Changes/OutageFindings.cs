@@ -85,22 +85,22 @@ internal sealed class OutageFindings
     private ChangeFinding? FindComponentOutage(BaselineComponent baselineComponent)
     {
         ComponentState[] matches = [.. _diff.FindCurrentComponents(baselineComponent)];
+        var hosts = baselineComponent
+            .GetIds()
+            .Select(SystemDiff.GetLastSegment)
+            .Append(baselineComponent.Name)
+            .Distinct(StringComparer.OrdinalIgnoreCase);
 
         // Ignore variables that no client reads, because they are not calls.
-        UnresolvedAddressState[] addresses =
-        [
-            .. baselineComponent
-                .GetIds()
-                .Select(SystemDiff.GetLastSegment)
-                .Append(baselineComponent.Name)
-                .Distinct(StringComparer.OrdinalIgnoreCase)
-                .SelectMany(host => _addressesByName[host])
-                .Where(a => a.Facts is { IsRequired: true } or { Technology: not null })
-                .Where(_reportedAddresses.Add),
-        ];
+        var addresses = hosts
+            .SelectMany(host => _addressesByName[host])
+            .Where(a => a.Facts is { IsRequired: true } or { Technology: not null })
+            .Where(_reportedAddresses.Add)
+            .ToArray();
         var services = baselineComponent.GetIds().SelectMany(id => _unknownsById[id]);
         var brokenService = baselineComponent.Usage == ComponentUsage.Optional ? null : services.FirstOrDefault();
-        var finding = Array.Find(matches, c => c.Facts is { IsDeployed: true } && c.Component.Instances.Max != 0) is { } running
+        var running = Array.Find(matches, c => c.Facts is { IsDeployed: true } && c.Component.Instances.Max != 0);
+        var finding = running is not null
             ? FindDisconnection(baselineComponent, running, addresses, brokenService)
             : FindMissingComponent(baselineComponent, matches.FirstOrDefault(), addresses, brokenService);
         if (finding is null)
@@ -260,14 +260,22 @@ internal sealed class OutageFindings
     }
 
     /// <summary>Returns an Ingress or Gateway API route of the baseline if no public proxy is left that could serve it.</summary>
-    private EntryPoint? FindRouteWithoutProxy() =>
-        _diff.Components.Any(c => c.Facts is { IsPublic: true, Kind: ComponentKind.Gateway or ComponentKind.LoadBalancer })
-            ? null
-            : _diff
-                .Targets.SelectMany(t => t.Target.EntryPoints)
-                .Where(e => e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute)
-                .IntersectBy(_diff.Baseline.EntryPoints.Select(e => e.Id), e => e.Id)
-                .FirstOrDefault();
+    private EntryPoint? FindRouteWithoutProxy()
+    {
+        var hasPublicProxy = _diff.Components.Any(c =>
+            c.Facts is { IsPublic: true, Kind: ComponentKind.Gateway or ComponentKind.LoadBalancer }
+        );
+        if (hasPublicProxy)
+        {
+            return null;
+        }
+
+        return _diff
+            .Targets.SelectMany(t => t.Target.EntryPoints)
+            .Where(e => e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute)
+            .IntersectBy(_diff.Baseline.EntryPoints.Select(e => e.Id), e => e.Id)
+            .FirstOrDefault();
+    }
 
     /// <summary>Returns a finding for each entry point that <c>spof.yml</c> still lists but that no longer exists.</summary>
     private IEnumerable<ChangeFinding> FindLostEntryPoints()

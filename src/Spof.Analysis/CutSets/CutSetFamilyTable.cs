@@ -50,11 +50,17 @@ internal sealed class CutSetFamilyTable
             || GetPairs(row).BinarySearch(CutSetFamily.PackPair(failure.FirstEvent, failure.SecondEvent)) >= 0;
     }
 
-    public bool HasSameRowsAs(CutSetFamilyTable other) =>
-        Count == other.Count
-        && _rowEnds.AsSpan(0, Count + 1).SequenceEqual(other._rowEnds.AsSpan(0, Count + 1))
-        && _singles.AsSpan(0, _rowEnds[Count].Singles).SequenceEqual(other._singles.AsSpan(0, _rowEnds[Count].Singles))
-        && _pairs.AsSpan(0, _rowEnds[Count].Pairs).SequenceEqual(other._pairs.AsSpan(0, _rowEnds[Count].Pairs));
+    public bool HasSameRowsAs(CutSetFamilyTable other)
+    {
+        if (Count != other.Count || !_rowEnds.AsSpan(0, Count + 1).SequenceEqual(other._rowEnds.AsSpan(0, Count + 1)))
+        {
+            return false;
+        }
+
+        var end = _rowEnds[Count];
+        return _singles.AsSpan(0, end.Singles).SequenceEqual(other._singles.AsSpan(0, end.Singles))
+            && _pairs.AsSpan(0, end.Pairs).SequenceEqual(other._pairs.AsSpan(0, end.Pairs));
+    }
 
     private static int Append<T>(ref T[] buffer, int offset, ReadOnlySpan<T> added)
     {

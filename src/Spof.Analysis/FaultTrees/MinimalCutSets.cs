@@ -27,6 +27,9 @@ public sealed class MinimalCutSets
     public IEnumerable<ImmutableArray<int>> EnumerateAll() =>
         Enumerable.Range(0, CountByOrder.Length).SelectMany(EnumerateByOrder);
 
-    public IEnumerable<ImmutableArray<int>> EnumerateByOrder(int order) =>
-        order < 0 || order >= CountByOrder.Length || CountByOrder[order].IsZero ? [] : _enumerator.EnumerateByOrder(order);
+    public IEnumerable<ImmutableArray<int>> EnumerateByOrder(int order)
+    {
+        var hasCutSets = order >= 0 && order < CountByOrder.Length && !CountByOrder[order].IsZero;
+        return hasCutSets ? _enumerator.EnumerateByOrder(order) : [];
+    }
 }

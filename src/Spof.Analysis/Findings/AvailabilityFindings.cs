@@ -85,19 +85,43 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
     }
 
     private IEnumerable<Finding> FindDependenciesWithoutExtraNine() =>
-        from impact in EntryPointImpact.FindAll(analysis, 1)
-        let lost = impact.Cut.Events[0]
-        let entryPoint = _target.EntryPoints[impact.EntryPoint]
-        where
-            impact.Cut.Verdict == OutageCertainty.Certain
-            && lost.Class <= FailureClass.ThirdParty
-            && entryPoint.GetSlo(impact.Mode) is not null
-        let component = analysis.Index.Components[analysis.Index.IndexOf(lost.NodeId)]
-        let figure = ComponentAvailability.FromComponent(component, AvailabilityDefaults.Default)
-        let allowed = MaxErrorBudgetShare * (100 - entryPoint.GetSlo(impact.Mode)!.Value) / 100
-        where figure.IsComponentSpecific && figure.Unavailability.Expected > allowed * (1 + 1e-9)
-        group (impact.Mode, EntryPoint: entryPoint, Allowed: allowed) by (Component: component, Figure: figure) into needs
-        select CreateExtraNineFinding(needs.Key.Component, needs.Key.Figure, [.. needs]);
+        FindUnmetRequirements()
+            .GroupBy(r => (r.Component, r.Figure), r => (r.Mode, r.EntryPoint, r.Allowed))
+            .Select(needs => CreateExtraNineFinding(needs.Key.Component, needs.Key.Figure, [.. needs]));
+
+    /// <summary>Returns the required components that use more than their share of an entry point's error budget.</summary>
+    private IEnumerable<(
+        Component Component,
+        ComponentAvailability Figure,
+        OperationMode Mode,
+        EntryPoint EntryPoint,
+        double Allowed
+    )> FindUnmetRequirements()
+    {
+        const double RelativeTolerance = 1e-9;
+        foreach (var impact in EntryPointImpact.FindAll(analysis, order: 1))
+        {
+            var lost = impact.Cut.Events[0];
+            var entryPoint = _target.EntryPoints[impact.EntryPoint];
+            if (impact.Cut.Verdict != OutageCertainty.Certain || lost.Class > FailureClass.ThirdParty)
+            {
+                continue;
+            }
+
+            if (entryPoint.GetSlo(impact.Mode) is not { } slo)
+            {
+                continue;
+            }
+
+            var component = analysis.Index.Components[analysis.Index.IndexOf(lost.NodeId)];
+            var figure = ComponentAvailability.FromComponent(component, AvailabilityDefaults.Default);
+            var allowed = MaxErrorBudgetShare * (100 - slo) / 100;
+            if (figure.IsComponentSpecific && figure.Unavailability.Expected > allowed * (1 + RelativeTolerance))
+            {
+                yield return (component, figure, impact.Mode, entryPoint, allowed);
+            }
+        }
+    }
 
     private Finding CreateExtraNineFinding(
         Component component,

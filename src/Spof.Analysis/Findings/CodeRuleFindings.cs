@@ -13,13 +13,7 @@ internal static class CodeRuleFindings
     {
         var findings = systemFindings.ToArray();
         var byThirdParty = IndexThirdPartyFindings(system, findings);
-        var byLine = Enumerable
-            .Range(0, findings.Length)
-            .SelectMany(
-                i => findings[i].Chain.Where(e => e.Layer == EvidenceLayer.Code),
-                (i, e) => (At: e.At with { Column = 1 }, Finding: i)
-            )
-            .ToLookup(x => x.At, x => x.Finding);
+        var byLine = IndexFindingsByCodeLine(findings);
         var unmerged = new List<CodeFinding>();
         foreach (var code in system.CodeFindings)
         {
@@ -49,10 +43,24 @@ internal static class CodeRuleFindings
                 return GetThirdPartyIds(code).SelectMany(name => byThirdParty[name]).Distinct();
             }
 
-            return code.Stated is null && code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is { } first
-                ? byLine[first.At with { Column = 1 }].Where(i => ReportsSameProblem(findings[i], code))
-                : [];
+            if (code.Stated is not null || code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is not { } first)
+            {
+                return [];
+            }
+
+            return byLine[first.At with { Column = 1 }].Where(i => ReportsSameProblem(findings[i], code));
         }
+    }
+
+    /// <summary>Maps each line of code to the indexes of the findings that have it as evidence.</summary>
+    private static ILookup<SourcePosition, int> IndexFindingsByCodeLine(Finding[] findings)
+    {
+        var lines =
+            from index in Enumerable.Range(0, findings.Length)
+            from evidence in findings[index].Chain
+            where evidence.Layer == EvidenceLayer.Code
+            select (At: evidence.At with { Column = 1 }, Finding: index);
+        return lines.ToLookup(x => x.At, x => x.Finding);
     }
 
     private static bool ReportsSameProblem(Finding system, CodeFinding code) =>
@@ -77,13 +85,11 @@ internal static class CodeRuleFindings
         return Enumerable
             .Range(0, findings.Length)
             .Where(i => findings[i] is { RuleId: "SPOF7001", Class: FailureClass.ThirdParty })
-            .SelectMany(i =>
-                aliases[(findings[i].TargetId!, findings[i].NodeId)]
-                    .SelectMany(a => a)
-                    .Prepend(findings[i].NodeId)
-                    .Select(name => (Name: name, Finding: i))
-            )
+            .SelectMany(i => GetNames(findings[i]), (i, name) => (Name: name, Finding: i))
             .ToLookup(x => x.Name, x => x.Finding, StringComparer.Ordinal);
+
+        IEnumerable<string> GetNames(Finding finding) =>
+            aliases[(finding.TargetId!, finding.NodeId)].SelectMany(a => a).Prepend(finding.NodeId);
     }
 
     private static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>

@@ -14,18 +14,19 @@ internal sealed class HealthCheckFindings(TargetAnalysis analysis)
     public const string CheckedDependenciesProperty = "checkedDependencies";
 
     /// <summary>Returns one finding for each probe or backend list, regardless of its number of dependencies or routes.</summary>
-    public IEnumerable<Finding> FindAll() =>
-        analysis
-            .Index.Target.Dependencies.Where(d =>
-                d
-                    is {
-                        Strength: DependencyStrength.Hard,
-                        Weakness.Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies)
-                    }
-            )
-            .OrderBy(d => d.Weakness!.Kind)
-            .GroupBy(d => d.Evidence[^1].At)
-            .Select(same => CreateFinding(same.First(), same.Count(d => d.Weakness!.Kind == same.First().Weakness!.Kind)));
+    public IEnumerable<Finding> FindAll()
+    {
+        var weakDependencies = analysis
+            .Index.Target.Dependencies.Where(d => d.Strength == DependencyStrength.Hard)
+            .Where(d => d.Weakness is { Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies) });
+        return weakDependencies.OrderBy(d => d.Weakness!.Kind).GroupBy(d => d.Evidence[^1].At).Select(CreateFindingForLocation);
+
+        Finding CreateFindingForLocation(IEnumerable<Dependency> dependencies)
+        {
+            var first = dependencies.First();
+            return CreateFinding(first, dependencies.Count(d => d.Weakness!.Kind == first.Weakness!.Kind));
+        }
+    }
 
     private Finding CreateFinding(Dependency dependency, int count)
     {

@@ -51,15 +51,25 @@ internal static class SystemFindings
     /// <summary>
     /// Reduces a finding in a development setup to a note, except for third parties, which production also uses.
     /// </summary>
-    private static Finding DowngradeForDevelopmentSetup(Finding finding, SystemModel system) =>
-        finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty }
-        && GetNonProductionReason(system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)) is { } reason
-            ? finding with
-            {
-                Level = FindingLevel.Note,
-                LevelReason = "this is a development setup; " + reason,
-            }
-            : finding;
+    private static Finding DowngradeForDevelopmentSetup(Finding finding, SystemModel system)
+    {
+        if (finding.Level <= FindingLevel.Note || finding.Class == FailureClass.ThirdParty)
+        {
+            return finding;
+        }
+
+        var target = system.Targets.FirstOrDefault(t => t.Id == finding.TargetId);
+        if (GetNonProductionReason(target) is not { } reason)
+        {
+            return finding;
+        }
+
+        return finding with
+        {
+            Level = FindingLevel.Note,
+            LevelReason = "this is a development setup; " + reason,
+        };
+    }
 
     private static string? GetNonProductionReason(DeploymentTarget? target) =>
         target switch

@@ -16,21 +16,22 @@ internal sealed class TimeoutConflictFindings(CallFindings findings)
     public IEnumerable<Finding> FindAll(IReadOnlyList<EntryPointCallAnalysis> entryPoints) =>
         entryPoints
             .SelectMany(e => e.TimeoutConflicts.Select(c => (e.EntryPoint, Conflict: c)))
-            .Where(c =>
-                c.Conflict.OuterCall.ClientResilience!.DefaultLimit is null
-                || c.Conflict.InnerCalls[0].ClientResilience!.DefaultLimit is null
-            )
+            .Where(c => HasAnyExplicitTimeout(c.Conflict))
             .GroupBy(c => c.Conflict.OuterCall.To)
-            .Select(g =>
-                CreateFinding(
-                    [.. g.Select(c => c.EntryPoint)],
-                    g.Select(c => c.Conflict)
-                        .OrderByDescending(c => c.HasExplicitTimeouts)
-                        .ThenBy(c => c.OuterTimeoutSeconds)
-                        .ThenBy(c => c.OuterCall.From)
-                        .First()
-                )
-            );
+            .Select(g => CreateFinding([.. g.Select(c => c.EntryPoint)], SelectConflictToReport(g.Select(c => c.Conflict))));
+
+    private static bool HasAnyExplicitTimeout(TimeoutConflictFinder.TimeoutConflict conflict) =>
+        conflict.OuterCall.ClientResilience!.DefaultLimit is null
+        || conflict.InnerCalls[0].ClientResilience!.DefaultLimit is null;
+
+    private static TimeoutConflictFinder.TimeoutConflict SelectConflictToReport(
+        IEnumerable<TimeoutConflictFinder.TimeoutConflict> conflicts
+    ) =>
+        conflicts
+            .OrderByDescending(c => c.HasExplicitTimeouts)
+            .ThenBy(c => c.OuterTimeoutSeconds)
+            .ThenBy(c => c.OuterCall.From)
+            .First();
 
     private Finding CreateFinding(IReadOnlyList<EntryPoint> entryPoints, TimeoutConflictFinder.TimeoutConflict conflict)
     {
@@ -60,8 +61,15 @@ internal sealed class TimeoutConflictFindings(CallFindings findings)
         );
     }
 
-    private static string DescribeAttempts(ComponentCall hop) =>
-        hop.HasRetries && hop.ClientResilience!.TimeoutSeconds is { } each && each < hop.ClientResilience.TotalSeconds
-            ? $" ({hop.Attempts} attempts of {CallFindings.FormatNumber(each)} s)"
+    private static string DescribeAttempts(ComponentCall hop)
+    {
+        if (!hop.HasRetries || hop.ClientResilience!.TimeoutSeconds is not { } attemptSeconds)
+        {
+            return "";
+        }
+
+        return attemptSeconds < hop.ClientResilience.TotalSeconds
+            ? $" ({hop.Attempts} attempts of {CallFindings.FormatNumber(attemptSeconds)} s)"
             : "";
+    }
 }

@@ -24,21 +24,20 @@ internal sealed class ClusterMembers
     /// <summary>Returns the cluster that stays up without this member; null if there is none.</summary>
     public Component? FindCluster(Component member)
     {
-        if (
-            member.Id.LastIndexOf('#') is > 0 and var end
-            && FindComponent(member.Id[..end]) is { } workload
-            && HasAutomaticFailover(workload)
-        )
+        var separator = member.Id.LastIndexOf('#');
+        var workload = separator > 0 ? FindComponent(member.Id[..separator]) : null;
+        if (workload is not null && HasAutomaticFailover(workload))
         {
             return workload;
         }
 
-        return
-            _clusterIdByMember.TryGetValue(member.Id, out var id)
-            && FindComponent(id) is { CanFail: false } cluster
-            && HasAutomaticFailover(cluster)
-            ? cluster
-            : null;
+        if (!_clusterIdByMember.TryGetValue(member.Id, out var id))
+        {
+            return null;
+        }
+
+        var cluster = FindComponent(id);
+        return cluster is { CanFail: false } && HasAutomaticFailover(cluster) ? cluster : null;
     }
 
     private Component? FindComponent(string id) => _index.IndexOf(id) is >= 0 and var at ? _index.Components[at] : null;

@@ -119,14 +119,18 @@ internal static class FunctionGraphBuilder
             return false;
         }
 
-        return (dependency.Phase & UsagePhases.Request) != 0
-            || (
-                (dependency.Phase & UsagePhases.Background) != 0
-                && (
-                    background == BackgroundWork.BackgroundRole.Essential
-                    || (background == BackgroundWork.BackgroundRole.Unknown && isWorstCase)
-                )
-            );
+        if ((dependency.Phase & UsagePhases.Request) != 0)
+        {
+            return true;
+        }
+
+        if ((dependency.Phase & UsagePhases.Background) == 0)
+        {
+            return false;
+        }
+
+        return background == BackgroundWork.BackgroundRole.Essential
+            || (background == BackgroundWork.BackgroundRole.Unknown && isWorstCase);
     }
 
     private static bool RequiresPrimary(Dependency dependency, OperationMode mode) =>

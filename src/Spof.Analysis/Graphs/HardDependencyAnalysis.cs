@@ -25,12 +25,22 @@ internal sealed class HardDependencyAnalysis
     public bool IsConfirmedDependency(int component) => _confirmed.Contains(component);
 
     /// <summary>Returns true for a cache whose callers have no other source for its data.</summary>
-    public bool IsCacheWithOnlyCopy(int component) =>
-        _index.Components[component].Kind == ComponentKind.Cache
-        && _incoming[component]
+    public bool IsCacheWithOnlyCopy(int component)
+    {
+        if (_index.Components[component].Kind != ComponentKind.Cache)
+        {
+            return false;
+        }
+
+        var callersByProgram = _incoming[component]
             .Where(d => d.Phase != UsagePhases.Startup)
-            .ToLookup(d => GetProgram(_index.IndexOf(d.From)), d => _index.IndexOf(d.From))
-            .Any(callers => !callers.Append(callers.Key).Any(caller => HasOtherSource(caller, callers.Key)));
+            .Select(d => _index.IndexOf(d.From))
+            .ToLookup(GetProgram);
+        return callersByProgram.Any(callers => !AnyHasOtherSource(callers, program: callers.Key));
+
+        bool AnyHasOtherSource(IEnumerable<int> callers, int program) =>
+            callers.Append(program).Any(caller => HasOtherSource(caller, program));
+    }
 
     private int GetProgram(int component) =>
         component >= 0 && _index.Components[component].PartOf is { } id ? _index.IndexOf(id) : component;

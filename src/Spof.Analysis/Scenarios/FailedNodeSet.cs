@@ -57,33 +57,47 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
     {
         for (var f = 0; f < graph.FunctionCount; f++)
         {
-            var component = graph.ComponentByFunction[f];
-            var threshold = LeafCutSets.GetDomainThreshold(graph, f);
-            if (
-                Overloads.IsOverloaded(component, graph.Case)
-                || (Components.TryGetValue(component, out var instances) && instances >= threshold)
-                || (
-                    threshold != Redundancy.UnreachableThreshold
-                    && graph.Index.Distributions[component].CountFailedInstances(Domains) >= threshold
-                )
-                || (
-                    graph.Case == AnalysisCase.WorstCase
-                    && CanFailWithHostInstance(graph.Index, graph.Index.Components[component])
-                )
-            )
+            if (IsFunctionFailed(graph, f))
             {
                 yield return f;
             }
         }
     }
 
+    private bool IsFunctionFailed(FunctionGraph graph, int function)
+    {
+        var component = graph.ComponentByFunction[function];
+        var threshold = LeafCutSets.GetDomainThreshold(graph, function);
+        if (Overloads.IsOverloaded(component, graph.Case))
+        {
+            return true;
+        }
+
+        if (Components.TryGetValue(component, out var instances) && instances >= threshold)
+        {
+            return true;
+        }
+
+        var canFailWithDomains = threshold != Redundancy.UnreachableThreshold;
+        if (canFailWithDomains && graph.Index.Distributions[component].CountFailedInstances(Domains) >= threshold)
+        {
+            return true;
+        }
+
+        return graph.Case == AnalysisCase.WorstCase && CanFailWithHostInstance(graph.Index, graph.Index.Components[component]);
+    }
+
     /// <summary>Returns the number of instances that fail with a whole component, excluding those that a fix added.</summary>
-    public static int GetFailedInstanceCount(string id, Component changed, TargetIndex? original) =>
-        original?.IndexOf(id) is >= 0 and var c
-        && original.Components[c].Instances.Min is { } before
-        && before < changed.Instances.Min
-            ? before
-            : Redundancy.UnreachableThreshold;
+    public static int GetFailedInstanceCount(string id, Component changed, TargetIndex? original)
+    {
+        if (original?.IndexOf(id) is not (>= 0 and var component))
+        {
+            return Redundancy.UnreachableThreshold;
+        }
+
+        var before = original.Components[component].Instances.Min;
+        return before < changed.Instances.Min ? before.Value : Redundancy.UnreachableThreshold;
+    }
 
     /// <summary>
     /// Returns the components of which one instance hosts a pod, queue or topic that a caller requires without an alternative.

@@ -18,13 +18,23 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
         );
 
     /// <summary>Returns true if the other tree has the same events and gates.</summary>
-    public bool IsSameAs(EntryPointTree other) =>
-        Events.AsSpan().SequenceEqual(other.Events.AsSpan())
-        && Tree.Gates.Length == other.Tree.Gates.Length
-        && Tree.Gates.Zip(other.Tree.Gates)
-            .All(g =>
-                g.First.Threshold == g.Second.Threshold && g.First.Children.AsSpan().SequenceEqual(g.Second.Children.AsSpan())
-            );
+    public bool IsSameAs(EntryPointTree other)
+    {
+        if (!Events.AsSpan().SequenceEqual(other.Events.AsSpan()) || Tree.Gates.Length != other.Tree.Gates.Length)
+        {
+            return false;
+        }
+
+        foreach (var (gate, otherGate) in Tree.Gates.Zip(other.Tree.Gates))
+        {
+            if (gate.Threshold != otherGate.Threshold || !gate.Children.AsSpan().SequenceEqual(otherGate.Children.AsSpan()))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     /// <summary>Creates the tree below a node of a gate table.</summary>
     internal static EntryPointTree FromGates(GateTable gates, int top, string name)

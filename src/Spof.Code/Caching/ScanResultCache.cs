@@ -63,17 +63,18 @@ public sealed class ScanResultCache(CodeReaderOptions options, string requestKey
         }
     }
 
-    private string? ComputeKey(CancellationToken cancellationToken) =>
-        InputFingerprint.Compute(
-            new ScanRoot(options.RootPath, options.FolderPath),
-            options,
-            LocalPackageCache.GetFoldersToSearch(options),
-            includeAllFiles: true,
-            cancellationToken
-        )
-            is { } inputs
-            ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{inputs}\n{requestKey}")))
-            : null;
+    private string? ComputeKey(CancellationToken cancellationToken)
+    {
+        var root = new ScanRoot(options.RootPath, options.FolderPath);
+        var packageFolders = LocalPackageCache.GetFoldersToSearch(options);
+        if (InputFingerprint.Compute(root, options, packageFolders, includeAllFiles: true, cancellationToken) is not { } inputs)
+        {
+            return null;
+        }
+
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{inputs}\n{requestKey}"));
+        return Convert.ToHexStringLower(hash);
+    }
 
     private string GetEntryPath(string key) => Path.Join(_folder, key + ".answer.json");
 }

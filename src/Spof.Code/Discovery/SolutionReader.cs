@@ -85,13 +85,9 @@ internal static class SolutionReader
         var text = File.ReadAllText(path);
         using var document = JsonDocument.Parse(text, FilterJsonOptions);
         if (
-            document.RootElement.ValueKind != JsonValueKind.Object
-            || !document.RootElement.TryGetProperty("solution", out var filter)
-            || filter.ValueKind != JsonValueKind.Object
-            || !filter.TryGetProperty("path", out var target)
-            || target.ValueKind != JsonValueKind.String
-            || !filter.TryGetProperty("projects", out var projects)
-            || projects.ValueKind != JsonValueKind.Array
+            !TryGetProperty(document.RootElement, "solution", JsonValueKind.Object, out var filter)
+            || !TryGetProperty(filter, "path", JsonValueKind.String, out var target)
+            || !TryGetProperty(filter, "projects", JsonValueKind.Array, out var projects)
         )
         {
             throw new InvalidDataException("it lists no solution or no projects");
@@ -129,6 +125,12 @@ internal static class SolutionReader
         }
 
         return (solution, listed);
+    }
+
+    private static bool TryGetProperty(JsonElement element, string name, JsonValueKind kind, out JsonElement value)
+    {
+        value = default;
+        return element.ValueKind == JsonValueKind.Object && element.TryGetProperty(name, out value) && value.ValueKind == kind;
     }
 
     /// <summary>Returns the line of the first property with that name, or 1 if the name is written with escapes.</summary>

@@ -76,7 +76,13 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     {
         var text = value?.AsString
             ?? value?.GetOptions().Select(option => option.Value.AsString).LastOrDefault(name => name is not null);
-        return text is { Length: > 0 } && !text.Contains('{') && Redaction.RedactText(text) == text ? text : null;
+        if (string.IsNullOrEmpty(text) || text.Contains('{'))
+        {
+            return null;
+        }
+
+        var mayContainSecret = Redaction.RedactText(text) != text;
+        return mayContainSecret ? null : text;
     }
 
     /// <summary>Adds a call to a Dapr component or app to the scope.</summary>

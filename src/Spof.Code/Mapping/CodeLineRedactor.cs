@@ -192,12 +192,23 @@ internal static class CodeLineRedactor
         return hasValues ? RedactLine(shown) : shown;
     }
 
-    private static bool IsRoutePath(SyntaxToken literal) =>
-        literal.Parent!.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
-        && GetMethodName(call) is "MapGet" or "MapPost" or "MapPut" or "MapPatch" or "MapDelete"
-        && literal.ValueText is ['/', ..] path
-        && !path.AsSpan().ContainsAnyExcept(RoutePathCharacters)
-        && !path.Contains("//", StringComparison.Ordinal);
+    private static bool IsRoutePath(SyntaxToken literal)
+    {
+        if (literal.Parent!.Parent is not ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call })
+        {
+            return false;
+        }
+
+        if (GetMethodName(call) is not ("MapGet" or "MapPost" or "MapPut" or "MapPatch" or "MapDelete"))
+        {
+            return false;
+        }
+
+        var path = literal.ValueText;
+        return path.StartsWith('/')
+            && !path.AsSpan().ContainsAnyExcept(RoutePathCharacters)
+            && !path.Contains("//", StringComparison.Ordinal);
+    }
 
     /// <summary>Returns the index of the next number, repeated space, or character that may start a string or comment.</summary>
     private static int FindEndOfPlainCode(string code, int at)
@@ -292,12 +303,21 @@ internal static class CodeLineRedactor
     /// <summary>
     /// Returns true for the message of an exception that consists of plain words and does not mention credentials.
     /// </summary>
-    private static bool IsPlainExceptionMessage(SyntaxNode literal, string text) =>
-        literal.Parent is ArgumentSyntax { Parent.Parent: ObjectCreationExpressionSyntax creation }
-        && creation.Type.GetLastToken().ValueText.EndsWith("Exception", StringComparison.Ordinal)
-        && text.Contains(' ', StringComparison.Ordinal)
-        && !text.AsSpan().ContainsAnyExcept(SentenceCharacters)
-        && text.Split(' ').All(word => word.Length <= MaxMessageWordLength && !IsCredentialRelatedName(word));
+    private static bool IsPlainExceptionMessage(SyntaxNode literal, string text)
+    {
+        if (literal.Parent is not ArgumentSyntax { Parent.Parent: ObjectCreationExpressionSyntax creation })
+        {
+            return false;
+        }
+
+        if (!creation.Type.GetLastToken().ValueText.EndsWith("Exception", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        var isSentence = text.Contains(' ', StringComparison.Ordinal) && !text.AsSpan().ContainsAnyExcept(SentenceCharacters);
+        return isSentence && text.Split(' ').All(word => word.Length <= MaxMessageWordLength && !IsCredentialRelatedName(word));
+    }
 
     /// <summary>Returns true if an interpolated string would be shown unchanged with a plain word in each of its holes.</summary>
     private static bool IsSafeAsWhole(InterpolatedStringExpressionSyntax whole)

@@ -38,36 +38,52 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
             WithSeveralInstances = consequence,
             SharedPath = finding.MultiReplicaImpact?.Path,
             When = setting,
-            Connection = finding.Connection is not var (use, address)
-                ? null
-                : new DeferredConnection(
-                    AddressMapper.ToCodeAddress(address),
-                    use.Driver.ToString(),
-                    use.Name,
-                    [.. use.Options],
-                    [.. use.ExemptHosts],
-                    finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)
-                ),
+            Connection = CreateDeferredConnection(finding),
         };
+    }
+
+    private static DeferredConnection? CreateDeferredConnection(RuleFinding finding)
+    {
+        if (finding.Connection is not var (use, address))
+        {
+            return null;
+        }
+
+        return new DeferredConnection(
+            AddressMapper.ToCodeAddress(address),
+            use.Driver.ToString(),
+            use.Name,
+            [.. use.Options],
+            [.. use.ExemptHosts],
+            finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)
+        );
     }
 
     /// <summary>Returns the settings under which startup code makes a call or registers a hosted service, or null.</summary>
     private SettingCondition? FindSettingCondition(SyntaxNode node)
     {
         var graph = _startupGraph.Value;
-        var calls = node is TypeDeclarationSyntax type
-            ? graph
-                .Log.Find("AddHostedService")
-                .Where(call => call.TypeArguments is [var added] && added.Name == type.Identifier.ValueText)
-            : graph
-                .Log.StartupCalls.Where(call => call.Syntax.Contains(node))
-                .GroupBy(call => call.Syntax)
-                .MinBy(same => same.Key.Span.Length);
-        var condition = (calls ?? [])
+        var condition = FindStartupCalls(graph, node)
             .Aggregate(Condition.False, (any, call) => any.Or(call.Condition))
             .Assume(graph.HostCondition);
-        return condition.GetPossibleSettings().GetConjunctions().Take(2).ToList() is [var only]
-            ? ProgramEntryPointMapper.ToModel(only)
-            : null;
+        var alternatives = condition.GetPossibleSettings().GetConjunctions().Take(2).ToList();
+        return alternatives is [var only] ? ProgramEntryPointMapper.ToModel(only) : null;
+    }
+
+    /// <summary>Returns the calls that register a hosted service type, or the innermost calls that contain any other node.</summary>
+    private static IEnumerable<EvaluatedCall> FindStartupCalls(CallGraph graph, SyntaxNode node)
+    {
+        if (node is TypeDeclarationSyntax type)
+        {
+            return graph
+                .Log.Find("AddHostedService")
+                .Where(call => call.TypeArguments is [var added] && added.Name == type.Identifier.ValueText);
+        }
+
+        var innermostCalls = graph
+            .Log.StartupCalls.Where(call => call.Syntax.Contains(node))
+            .GroupBy(call => call.Syntax)
+            .MinBy(same => same.Key.Span.Length);
+        return innermostCalls?.AsEnumerable() ?? [];
     }
 }

@@ -75,13 +75,7 @@ internal sealed class ExistingBuildOutput
             found.AddRange(new FolderWalker(root, gaps) { ShouldSkipFolder = _ => true }.EnumerateFiles(folder));
         }
 
-        if (
-            GetPropertyOrDefault(properties, "CompilerGeneratedFilesOutputPath", "") is { Length: > 0 } generatedFilesPath
-            && ScanRoot.Combine(evaluation.Directory, generatedFilesPath) is var generated
-            && generated.StartsWith(evaluation.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal)
-            && Directory.Exists(generated)
-            && root.Contains(generated)
-        )
+        if (FindGeneratedFilesFolder(root, evaluation) is { } generated)
         {
             found.AddRange(new FolderWalker(root, gaps) { ShouldSkipFolder = isExcluded }.EnumerateFiles(generated));
         }
@@ -90,6 +84,24 @@ internal sealed class ExistingBuildOutput
             folder,
             [.. found.Where(f => IsSource(f) && !isExcluded(f)).Distinct(ScanRoot.PathComparer)]
         );
+    }
+
+    /// <summary>Returns the folder that source generators write to, if it exists inside the project folder.</summary>
+    private static string? FindGeneratedFilesFolder(ScanRoot root, ProjectEvaluation evaluation)
+    {
+        var configuredPath = GetPropertyOrDefault(evaluation.Properties, "CompilerGeneratedFilesOutputPath", "");
+        if (string.IsNullOrEmpty(configuredPath))
+        {
+            return null;
+        }
+
+        var folder = ScanRoot.Combine(evaluation.Directory, configuredPath);
+        if (!folder.StartsWith(evaluation.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return Directory.Exists(folder) && root.Contains(folder) ? folder : null;
     }
 
     /// <summary>Returns true if a generated source has the name of the file, ignoring case, punctuation and extension.</summary>

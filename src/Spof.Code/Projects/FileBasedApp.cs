@@ -84,9 +84,12 @@ internal static class FileBasedApp
     private static string FindProject(ScanRoot root, string written, string folder)
     {
         var path = ScanRoot.Combine(folder, written);
-        return root.Contains(path) && Directory.Exists(path) && Directory.GetFiles(path, "*.csproj") is [var only]
-            ? Path.Join(written, Path.GetFileName(only))
-            : written;
+        if (!root.Contains(path) || !Directory.Exists(path))
+        {
+            return written;
+        }
+
+        return Directory.GetFiles(path, "*.csproj") is [var only] ? Path.Join(written, Path.GetFileName(only)) : written;
     }
 
     private static string CreateItem(string type, string include, XAttribute? metadata = null) =>

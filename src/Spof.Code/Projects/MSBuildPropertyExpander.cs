@@ -223,8 +223,11 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
         return [.. arguments];
     }
 
-    private static string RemoveQuotes(string argument) =>
-        argument.Length >= 2 && argument[0] == argument[^1] && argument[0] is ('\'' or '"' or '`') ? argument[1..^1] : argument;
+    private static string RemoveQuotes(string argument)
+    {
+        var isQuoted = argument.Length >= 2 && argument[0] == argument[^1] && argument[0] is '\'' or '"' or '`';
+        return isQuoted ? argument[1..^1] : argument;
+    }
 
     private static int FindClosingParenthesis(string text, int open)
     {

@@ -27,6 +27,8 @@ internal static class ProjectClassifier
         bool HasSdk(string name) => sdks.Contains(name, StringComparer.OrdinalIgnoreCase);
         bool HasPackage(string id) => packages.Any(p => p.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
         bool HasPackagePrefix(string prefix) => packages.Any(p => p.Id.StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
+        bool UsesDesktopUI() =>
+            properties.IsTrue("UseWPF") || properties.IsTrue("UseWindowsForms") || HasPackagePrefix("Avalonia");
 
         if (
             properties.IsTrue("IsTestProject")
@@ -55,11 +57,8 @@ internal static class ProjectClassifier
             outputType.Equals("WinExe", StringComparison.OrdinalIgnoreCase)
             || HasSdk("Microsoft.NET.Sdk.BlazorWebAssembly")
             || properties.IsTrue("UseMaui")
-            || (ClientPlatforms.Contains(framework.Platform))
-            || (
-                isExecutable
-                && (properties.IsTrue("UseWPF") || properties.IsTrue("UseWindowsForms") || HasPackagePrefix("Avalonia"))
-            )
+            || ClientPlatforms.Contains(framework.Platform)
+            || (isExecutable && UsesDesktopUI())
         )
         {
             return ProjectKind.Client;
@@ -88,10 +87,10 @@ internal static class ProjectClassifier
         if (!isExecutable)
         {
             // A classic ASP.NET project builds a library that the web server loads.
-            return properties["ProjectTypeGuids"]
-                .Text.Contains("349c5851-65df-11da-9384-00065b846f21", StringComparison.OrdinalIgnoreCase)
-                ? ProjectKind.Web
-                : ProjectKind.Library;
+            const string WebApplicationTypeGuid = "349c5851-65df-11da-9384-00065b846f21";
+            var isWebApplication = properties["ProjectTypeGuids"]
+                .Text.Contains(WebApplicationTypeGuid, StringComparison.OrdinalIgnoreCase);
+            return isWebApplication ? ProjectKind.Web : ProjectKind.Library;
         }
 
         if (frameworkReferences.Contains("Microsoft.AspNetCore.App"))

@@ -132,14 +132,18 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
             .ToArray();
         if (TargetFrameworks.SelectPreferredFramework(candidates.Select(m => m.Framework!)) is { } best)
         {
-            var moniker = chosen = candidates.First(m => m.Framework == best).Moniker;
+            var moniker = candidates.First(m => m.Framework == best).Moniker;
+            chosen = moniker;
             others = candidates.Select(m => m.Moniker).Where(m => m != moniker).Distinct(StringComparer.OrdinalIgnoreCase);
             return best;
         }
 
-        return Version.TryParse(properties["TargetFrameworkVersion"].Text.TrimStart('v'), out var legacyVersion)
-            ? new NuGetFramework(FrameworkConstants.FrameworkIdentifiers.Net, legacyVersion)
-            : new NuGetFramework(FrameworkConstants.FrameworkIdentifiers.NetCoreApp, new Version(Environment.Version.Major, 0));
+        if (Version.TryParse(properties["TargetFrameworkVersion"].Text.TrimStart('v'), out var legacyVersion))
+        {
+            return new NuGetFramework(FrameworkConstants.FrameworkIdentifiers.Net, legacyVersion);
+        }
+
+        return new NuGetFramework(FrameworkConstants.FrameworkIdentifiers.NetCoreApp, new Version(Environment.Version.Major, 0));
     }
 
     private static OutputKind GetOutputKind(IReadOnlyList<string> sdks, string outputType) =>

@@ -169,9 +169,12 @@ internal sealed class LocalPackageCache
             return dependencies;
         }
 
-        return
-            framework.FindNearestCompatible(groups.Where(g => g.Framework is not null).Select(g => g.Framework!)) is { } nearest
-            ? groups.First(g => g.Framework == nearest).Element
-            : groups.FirstOrDefault(g => g.Framework is null).Element;
+        var groupFrameworks = groups.Select(g => g.Framework).OfType<NuGetFramework>();
+        if (framework.FindNearestCompatible(groupFrameworks) is { } nearest)
+        {
+            return groups.First(g => g.Framework == nearest).Element;
+        }
+
+        return groups.FirstOrDefault(g => g.Framework is null).Element;
     }
 }

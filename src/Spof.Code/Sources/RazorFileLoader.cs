@@ -92,11 +92,20 @@ internal sealed class RazorFileLoader(
         });
     }
 
-    private SyntaxTree? CreateTree(RazorDocument document, IEnumerable<RazorDocument> imports) =>
-        RazorClassWriter.Generate(document, imports, project) is { } text
-        && NestingDepthGuard.FindExcessiveNesting(text.Length, text.CopyTo) is null
-            ? CSharpSyntaxTree.ParseText(text, options, root.GetRelativePath(document.Path))
-            : null;
+    private SyntaxTree? CreateTree(RazorDocument document, IEnumerable<RazorDocument> imports)
+    {
+        if (RazorClassWriter.Generate(document, imports, project) is not { } text)
+        {
+            return null;
+        }
+
+        if (NestingDepthGuard.FindExcessiveNesting(text.Length, text.CopyTo) is not null)
+        {
+            return null;
+        }
+
+        return CSharpSyntaxTree.ParseText(text, options, root.GetRelativePath(document.Path));
+    }
 
     private static bool IsImportsFile(string path) => Path.GetFileName(path) is "_Imports.razor" or "_ViewImports.cshtml";
 

@@ -246,12 +246,20 @@ internal static class ComponentFactory
     }
 
     /// <summary>Classifies a locally built image as a known product only if both it and the workload have that name.</summary>
-    private static (ComponentKind Kind, string? Technology)? ClassifyBuiltImage(WorkloadDeclaration workload) =>
-        workload.Containers is [{ Build: { EntryAssembly: null, ProjectFiles.IsEmpty: true }, Image: { } image }]
-        && ProductImages.FindProductByName(workload.Name) is { } byName
-        && ProductImages.FindProductByImage(image) == byName
-            ? byName
-            : null;
+    private static (ComponentKind Kind, string? Technology)? ClassifyBuiltImage(WorkloadDeclaration workload)
+    {
+        if (workload.Containers is not [{ Build: { EntryAssembly: null, ProjectFiles.IsEmpty: true }, Image: { } image }])
+        {
+            return null;
+        }
+
+        if (ProductImages.FindProductByName(workload.Name) is not { } byName)
+        {
+            return null;
+        }
+
+        return ProductImages.FindProductByImage(image) == byName ? byName : null;
+    }
 
     private static ReplicationDeclaration GetReplication(WorkloadDeclaration workload, ComponentKind kind)
     {

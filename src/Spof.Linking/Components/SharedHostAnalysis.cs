@@ -66,12 +66,14 @@ internal static class SharedHostAnalysis
         return group;
     }
 
-    private static bool AreKeptApart(WorkloadDeclaration one, WorkloadDeclaration other) =>
-        one.Placement.AntiAffinityWorkloadIds.Contains(other.Id)
-        || other.Placement.AntiAffinityWorkloadIds.Contains(one.Id)
-        || (
-            one.Placement.Zones is [_, ..] zones
-            && !other.Placement.Zones.IsEmpty
-            && !zones.Intersect(other.Placement.Zones).Any()
-        );
+    private static bool AreKeptApart(WorkloadDeclaration one, WorkloadDeclaration other)
+    {
+        if (one.Placement.AntiAffinityWorkloadIds.Contains(other.Id) || other.Placement.AntiAffinityWorkloadIds.Contains(one.Id))
+        {
+            return true;
+        }
+
+        var bothHaveZones = !one.Placement.Zones.IsEmpty && !other.Placement.Zones.IsEmpty;
+        return bothHaveZones && !one.Placement.Zones.Intersect(other.Placement.Zones).Any();
+    }
 }

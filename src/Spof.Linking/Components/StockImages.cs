@@ -47,11 +47,23 @@ internal static class StockImages
     {
         // An init container or a sidecar can set up replication, but a metrics exporter cannot.
         ContainerDeclaration[] containers = [.. workload.Containers.Where(c => !IsExporter(c))];
-        return containers is [{ Image: { } image, Build: null } container]
-            && StandaloneRepositories.Contains(GetRepository(image))
-            && !workload.Volumes.Any(MayHoldConfiguration)
-            && !container.Environment.Select(v => v.Key).Concat(container.Arguments).Any(IsReplicationHint)
-            && !container.Arguments.Any(a => a is "-c" || a.EndsWith("sh", StringComparison.Ordinal));
+        if (containers is not [{ Image: { } image, Build: null } container])
+        {
+            return false;
+        }
+
+        if (!StandaloneRepositories.Contains(GetRepository(image)) || workload.Volumes.Any(MayHoldConfiguration))
+        {
+            return false;
+        }
+
+        if (container.Environment.Select(v => v.Key).Concat(container.Arguments).Any(IsReplicationHint))
+        {
+            return false;
+        }
+
+        var runsScript = container.Arguments.Any(a => a is "-c" || a.EndsWith("sh", StringComparison.Ordinal));
+        return !runsScript;
     }
 
     private static bool IsExporter(ContainerDeclaration container) =>

@@ -220,7 +220,8 @@ public static class ConfiguredPrograms
             return configuration.HasUnknownSources ? null : true;
         }
 
-        return configuration.HasUnknownSources || (testsPresence && !configuration.IsComplete) ? null : false;
+        var mayBeSetElsewhere = configuration.HasUnknownSources || (testsPresence && !configuration.IsComplete);
+        return mayBeSetElsewhere ? null : false;
     }
 
     private static DependencyImpact GetWeakerLevel(DependencyImpact a, DependencyImpact b) => a < b ? a : b;

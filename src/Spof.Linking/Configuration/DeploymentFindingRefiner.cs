@@ -69,24 +69,28 @@ internal static class DeploymentFindingRefiner
         }
 
         var reported = code.Findings.ToLookup(GetFindingKey);
-        var blockers = (
+        var blockers =
             from run in running
             where run.Graph.Declaration.Id == target.Id
             from finding in run.Projects.SelectMany(p => openFindings[p.Id])
-            where
-                RefineFinding(finding, reported[GetFindingKey(finding.Finding)].FirstOrDefault(), run, minInstances: 2)
-                    is { IsReplicated: true }
-            select (run.Graph.FindComponent(run.Workload.Id)!.Id, Blocker: DescribeBlocker(finding.Finding, run))
-        )
-            .Distinct()
-            .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
-        return target with
+            where BlocksScaleOut(finding, run)
+            select (run.Graph.FindComponent(run.Workload.Id)!.Id, Blocker: DescribeBlocker(finding.Finding, run));
+        var blockersById = blockers.Distinct().ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
+        return target with { Components = [.. target.Components.Select(AddBlockers)] };
+
+        bool BlocksScaleOut(DeferredFinding finding, RunningProgram run)
         {
-            Components =
-            [
-                .. target.Components.Select(c => blockers.Contains(c.Id) ? c with { ScaleOutBlockers = [.. blockers[c.Id]] } : c),
-            ],
-        };
+            var reportedFinding = reported[GetFindingKey(finding.Finding)].FirstOrDefault();
+            return RefineFinding(finding, reportedFinding, run, minInstances: 2) is { IsReplicated: true };
+        }
+
+        Component AddBlockers(Component component) =>
+            blockersById.Contains(component.Id)
+                ? component with
+                {
+                    ScaleOutBlockers = [.. blockersById[component.Id]],
+                }
+                : component;
     }
 
     private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, RunningProgram run)
@@ -223,11 +227,10 @@ internal static class DeploymentFindingRefiner
         }
 
         var candidates = FindSharedVolumeNames(path, run.Workload).ToList();
-        var volume = run.Workload.Volumes.FirstOrDefault(v =>
-            candidates.Contains(v.Name)
-            && v.MountPath is { } mount
-            && (path.StartsWith('/') || path.StartsWith('~') || EndsWithFolderOf(mount, path))
-        );
+        var isRooted = path.StartsWith('/') || path.StartsWith('~');
+        var volume = run
+            .Workload.Volumes.Where(v => candidates.Contains(v.Name))
+            .FirstOrDefault(v => v.MountPath is { } mount && (isRooted || EndsWithFolderOf(mount, path)));
         return volume is null ? null : $"the files are on the persistent volume at {volume.MountPath}";
     }
 
@@ -260,17 +263,13 @@ internal static class DeploymentFindingRefiner
     {
         string[] candidatePaths = path.StartsWith('~') ? ["/root" + path[1..], "/home/app" + path[1..]] : [path];
         return workload
-            .Volumes.Where(v =>
-                v is { Kind: VolumeKind.Claim or VolumeKind.Host, MountPath: not "" }
-                && (!v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null))
-            )
-            .Where(v =>
-                v.MountPath is not { } mount
-                || candidatePaths.Any(p =>
-                    !p.StartsWith('/') || $"{p}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal)
-                )
-            )
+            .Volumes.Where(v => v is { Kind: VolumeKind.Claim or VolumeKind.Host, MountPath: not "" })
+            .Where(v => !v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null))
+            .Where(v => v.MountPath is not { } mount || candidatePaths.Any(p => MayContain(mount, p)))
             .Select(v => v.Name);
+
+        static bool MayContain(string mount, string candidate) =>
+            !candidate.StartsWith('/') || $"{candidate}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal);
     }
 
     /// <summary>
@@ -299,19 +298,27 @@ internal static class DeploymentFindingRefiner
     /// Returns true if two workloads have the same arguments and variables. Any difference or unknown value may indicate a
     /// different role or tenant.
     /// </summary>
-    private static bool AreIdenticallyConfigured(WorkloadDeclaration one, WorkloadDeclaration other) =>
-        one.Scope == other.Scope
-        && one.Unknowns.IsEmpty
-        && other.Unknowns.IsEmpty
-        && one.Containers.Length == other.Containers.Length
-        && one.Containers.Zip(other.Containers)
-            .All(pair =>
-                pair.First.Arguments.SequenceEqual(pair.Second.Arguments)
-                && pair.First.Environment.All(v => v.UnknownReason is null)
-                && pair.First.Environment.Select(ToKeyValuePair)
-                    .ToHashSet()
-                    .SetEquals(pair.Second.Environment.Select(ToKeyValuePair))
-            );
+    private static bool AreIdenticallyConfigured(WorkloadDeclaration one, WorkloadDeclaration other)
+    {
+        if (one.Scope != other.Scope || !one.Unknowns.IsEmpty || !other.Unknowns.IsEmpty)
+        {
+            return false;
+        }
+
+        return one.Containers.Length == other.Containers.Length
+            && one.Containers.Zip(other.Containers).All(pair => AreIdenticallyConfigured(pair.First, pair.Second));
+    }
+
+    private static bool AreIdenticallyConfigured(ContainerDeclaration one, ContainerDeclaration other)
+    {
+        if (!one.Arguments.SequenceEqual(other.Arguments) || one.Environment.Any(v => v.UnknownReason is not null))
+        {
+            return false;
+        }
+
+        var variables = one.Environment.Select(ToKeyValuePair).ToHashSet();
+        return variables.SetEquals(other.Environment.Select(ToKeyValuePair));
+    }
 
     private static (string Key, string Value) ToKeyValuePair(Setting variable) =>
         (variable.Key, variable.RawConnectionString ?? variable.Display);

@@ -8,41 +8,53 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
     /// <summary>Returns the dependency with its configured retries and timeout. A timeout set in code takes precedence.</summary>
     public CodeDependency Apply(CodeDependency dependency)
     {
-        var client = IsFlagSet(dependency, "DisableRetry")
-            ? dependency.Resilience with
-            {
-                HasRetry = null,
-                Retries = null,
-            }
-            : dependency.Resilience;
-        if (
-            client.HasRetry == true
-            && (
-                FindIntegrationSetting(dependency, "ClientOptions:Retry:MaxRetries")
-                ?? FindIntegrationSetting(dependency, "ClientOptions:RetryOptions:MaximumRetries")
-            )
-                is { } retries
-        )
+        var client = ApplyRetrySettings(dependency, dependency.Resilience);
+        client = ApplyTimeoutSetting(dependency, client);
+        return dependency with { Resilience = client };
+    }
+
+    private Resilience ApplyRetrySettings(CodeDependency dependency, Resilience client)
+    {
+        if (IsFlagSet(dependency, "DisableRetry"))
         {
-            client = client with
-            {
-                Retries = ushort.TryParse(retries.NonSecretValue, CultureInfo.InvariantCulture, out var count) ? count : null,
-            };
+            return client with { HasRetry = null, Retries = null };
         }
 
-        return dependency with
+        if (client.HasRetry != true)
         {
-            Resilience =
-                client.HasTimeout is null
-                && FindIntegrationSetting(dependency, "CommandTimeout") is { } limit
-                && uint.TryParse(limit.NonSecretValue, CultureInfo.InvariantCulture, out var seconds)
-                    ? client with
-                    {
-                        HasTimeout = true,
-                        TimeoutSeconds = seconds,
-                        Evidence = client.Evidence.AddRange(limit.Evidence),
-                    }
-                    : client,
+            return client;
+        }
+
+        var retries = FindIntegrationSetting(dependency, "ClientOptions:Retry:MaxRetries")
+            ?? FindIntegrationSetting(dependency, "ClientOptions:RetryOptions:MaximumRetries");
+        if (retries is null)
+        {
+            return client;
+        }
+
+        return client with
+        {
+            Retries = ushort.TryParse(retries.NonSecretValue, CultureInfo.InvariantCulture, out var count) ? count : null,
+        };
+    }
+
+    private Resilience ApplyTimeoutSetting(CodeDependency dependency, Resilience client)
+    {
+        if (client.HasTimeout is not null || FindIntegrationSetting(dependency, "CommandTimeout") is not { } limit)
+        {
+            return client;
+        }
+
+        if (!uint.TryParse(limit.NonSecretValue, CultureInfo.InvariantCulture, out var seconds))
+        {
+            return client;
+        }
+
+        return client with
+        {
+            HasTimeout = true,
+            TimeoutSeconds = seconds,
+            Evidence = client.Evidence.AddRange(limit.Evidence),
         };
     }
 

@@ -25,14 +25,23 @@ internal sealed class SameServerFallbackDetector(IEnumerable<CodeDependency> dep
         return isShared ? need with { Level = DependencyImpact.Unknown, Reason = "a fallback calls the same server" } : need;
     }
 
-    private bool HaveSameServer(ProgramEntryDependency first, ProgramEntryDependency second) =>
-        _dependencies[first.Dependency].FirstOrDefault() is { } one
-        && _dependencies[second.Dependency].FirstOrDefault() is { } other
-        && one.Technology == other.Technology
-        && FindEndpoint(one) is { } address
-        && FindEndpoint(other) is { } otherAddress
-        && address.Host == otherAddress.Host
-        && (address.Port is null || otherAddress.Port is null || address.Port == otherAddress.Port);
+    private bool HaveSameServer(ProgramEntryDependency first, ProgramEntryDependency second)
+    {
+        var one = _dependencies[first.Dependency].FirstOrDefault();
+        var other = _dependencies[second.Dependency].FirstOrDefault();
+        if (one is null || other is null || one.Technology != other.Technology)
+        {
+            return false;
+        }
+
+        if (FindEndpoint(one) is not { } address || FindEndpoint(other) is not { } otherAddress)
+        {
+            return false;
+        }
+
+        var mayHaveSamePort = address.Port is null || otherAddress.Port is null || address.Port == otherAddress.Port;
+        return address.Host == otherAddress.Host && mayHaveSamePort;
+    }
 
     /// <summary>Returns the only endpoint of a dependency; null if it has several, or if it is unknown.</summary>
     private EndpointAddress? FindEndpoint(CodeDependency dependency)

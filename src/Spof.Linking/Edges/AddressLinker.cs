@@ -229,9 +229,12 @@ internal sealed class AddressLinker(
     public ImmutableArray<string> CollapseToCluster(ImmutableArray<string> targets, string? technology = null)
     {
         var clusters = targets.Select(t => clusterByMember.GetValueOrDefault(t) ?? _pods.FindWorkloadId(t)).Distinct().ToArray();
-        return clusters is [{ } cluster] && (targets.Length > 1 || ComponentClassifier.CanDiscoverClusterMembers(technology))
-            ? [cluster]
-            : targets;
+        if (clusters is not [{ } cluster])
+        {
+            return targets;
+        }
+
+        return targets.Length > 1 || ComponentClassifier.CanDiscoverClusterMembers(technology) ? [cluster] : targets;
     }
 
     private void ReportUnresolvedHost(EndpointAddress endpoint, AddressCaller caller, ImmutableArray<Evidence> evidence)

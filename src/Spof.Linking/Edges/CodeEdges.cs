@@ -234,12 +234,18 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         CodeAddress address,
         Setting? setting,
         EffectiveConfiguration configuration
-    ) =>
-        (setting is null && address.UnknownReason is not null)
-        || endpoints.All(e =>
-            SingleHostChecks.IsLocalOrPlaceholder(e.Host)
-            || (graph.Declaration.IsCloud && !e.Host.Contains('.') && setting is not null && !configuration.IsDeployed(setting))
-        );
+    )
+    {
+        if (setting is null && address.UnknownReason is not null)
+        {
+            return true;
+        }
+
+        return endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host) || IsUndeployedShortName(e.Host));
+
+        bool IsUndeployedShortName(string host) =>
+            graph.Declaration.IsCloud && !host.Contains('.') && setting is not null && !configuration.IsDeployed(setting);
+    }
 
     /// <summary>
     /// Returns the strength of a dependency: hard, unless the code has a fallback or the strength is unresolved.
@@ -270,12 +276,15 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         if (setting.Endpoints.IsEmpty)
         {
-            return
-                setting.NonSecretValue is { Length: > 0 } word
-                && HostClassifier.Classify(word, HostClassifierOptions.Empty).Class != HostClass.None
-                && !word.Contains(' ', StringComparison.Ordinal)
-                ? [new EndpointAddress(word.ToLowerInvariant())]
-                : [];
+            if (setting.NonSecretValue is not { Length: > 0 } word)
+            {
+                return [];
+            }
+
+            var isHost =
+                HostClassifier.Classify(word, HostClassifierOptions.Empty).Class != HostClass.None
+                && !word.Contains(' ', StringComparison.Ordinal);
+            return isHost ? [new EndpointAddress(word.ToLowerInvariant())] : [];
         }
 
         var key = ConfigurationKey.Normalize(setting.Key);

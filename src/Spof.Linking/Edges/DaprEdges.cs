@@ -191,20 +191,16 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         if (graph.FindDaprApps(name, _workload?.Scope) is [_, ..] apps)
         {
             AddEdgesToApps(call, apps);
+            return;
         }
-        else
-        {
-            var host = SettingFactory.Create("Url", name.Contains("://", StringComparison.Ordinal) ? name : "http://" + name, []);
-            AddEdgeToAddress(
-                call with
-                {
-                    Technology = TechnologyIds.Http,
-                },
-                graph.DaprApps.Count == 0 || graph.ExternalConnections is not null || name.Contains(':')
-                    ? host
-                    : SettingFactory.CreateUnknown(name, $"no program of this target has the app id '{name}'", [])
-            );
-        }
+
+        var url = name.Contains("://", StringComparison.Ordinal) ? name : "http://" + name;
+        var host = SettingFactory.Create("Url", url, evidence: []);
+        var mayBeOutsideTarget = graph.DaprApps.Count == 0 || graph.ExternalConnections is not null || name.Contains(':');
+        var address = mayBeOutsideTarget
+            ? host
+            : SettingFactory.CreateUnknown(name, $"no program of this target has the app id '{name}'", evidence: []);
+        AddEdgeToAddress(call with { Technology = TechnologyIds.Http }, address);
     }
 
     private void AddEdgesToApps(CodeDependency call, List<WorkloadDeclaration> apps)

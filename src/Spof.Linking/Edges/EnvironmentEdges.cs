@@ -103,17 +103,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         List<Dependency> unread
     )
     {
-        var endpoints = variable.Endpoints;
-        if (
-            endpoints.IsEmpty
-            && IsAddressKey(variable.Key)
-            && variable.NonSecretValue is { } word
-            && (hosts.Find(word, workload.Scope) is not null || (ConfigurationKey.IsHostKey(variable.Key) && IsHostName(word)))
-        )
-        {
-            endpoints = [new EndpointAddress(word.ToLowerInvariant())];
-        }
-
+        var endpoints = GetVariableEndpoints(variable, workload);
         if (endpoints.IsEmpty)
         {
             if (!isMonitoringOnly && variable.UnknownReason is { } reason && IsAddressKey(variable.Key))
@@ -137,16 +127,13 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             workload.Scope,
             IsSoft: isMonitoringOnly || code.FullyAnalyzedProjectName is not null
         );
-        if (
-            linker.Link(
-                endpoints,
-                caller,
-                chain,
-                reportUnresolved: IsAddressKey(variable.Key) || variable.Endpoints.Any(IsUnambiguousAddress)
-            )
-                is not { } linked
-            || linked.Targets.All(code.CalledComponentIds.Contains)
-        )
+        var reportUnresolved = IsAddressKey(variable.Key) || variable.Endpoints.Any(IsUnambiguousAddress);
+        if (linker.Link(endpoints, caller, chain, reportUnresolved: reportUnresolved) is not { } linked)
+        {
+            return;
+        }
+
+        if (linked.Targets.All(code.CalledComponentIds.Contains))
         {
             return;
         }
@@ -169,21 +156,20 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         var unknownReason = code.FullyAnalyzedProjectName is { } project
             ? $"no known call of '{project}' uses '{variable.Key}'"
             : FindUnknownStrengthReason(variable, linked);
-        unknownReason ??=
-            code.HasAllAddresses
-            && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase)
-            && linked.Targets.All(id => !graph.FindComponent(id)!.Projects.IsEmpty)
-                ? $"all clients in '{component.Name}' have an address, so '{variable.Key}' may be used only for links"
-                : null;
+        if (unknownReason is null && MayBeUsedOnlyForLinks(variable, code, linked))
+        {
+            unknownReason = $"all clients in '{component.Name}' have an address, so '{variable.Key}' may be used only for links";
+        }
+
+        var isProxy = component.Kind is ComponentKind.Gateway or ComponentKind.LoadBalancer;
         var isUnread =
-            !isMonitoringOnly
-            && unknownReason is null
-            && !code.HasProject
-            && component.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)
-            && !IsStoreAddress(endpoints, linked);
-        unknownReason ??= isUnread
-            ? $"the code of '{component.Name}' was not read, so it is unknown whether it requires the host in '{variable.Key}'"
-            : null;
+            !isMonitoringOnly && unknownReason is null && !code.HasProject && !isProxy && !IsStoreAddress(endpoints, linked);
+        if (isUnread)
+        {
+            unknownReason =
+                $"the code of '{component.Name}' was not read, so it is unknown whether it requires the host in '{variable.Key}'";
+        }
+
         var strength = (isMonitoringOnly, unknownReason) switch
         {
             (true, _) => DependencyStrength.Soft,
@@ -212,6 +198,29 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
     }
 
+    /// <summary>Returns the endpoints in a variable. A single word counts as a host if the key suggests an address.</summary>
+    private ImmutableArray<EndpointAddress> GetVariableEndpoints(Setting variable, WorkloadDeclaration workload)
+    {
+        if (!variable.Endpoints.IsEmpty)
+        {
+            return variable.Endpoints;
+        }
+
+        if (!IsAddressKey(variable.Key) || variable.NonSecretValue is not { } word)
+        {
+            return [];
+        }
+
+        var isHost =
+            hosts.Find(word, workload.Scope) is not null || (ConfigurationKey.IsHostKey(variable.Key) && IsHostName(word));
+        return isHost ? [new EndpointAddress(word.ToLowerInvariant())] : [];
+    }
+
+    private bool MayBeUsedOnlyForLinks(Setting variable, ContainerCodeSummary code, LinkedAddress linked) =>
+        code.HasAllAddresses
+        && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase)
+        && linked.Targets.All(id => !graph.FindComponent(id)!.Projects.IsEmpty);
+
     /// <summary>Returns true if the word can only be a host name, not a bind address, a number or a Boolean.</summary>
     private static bool IsHostName(string word) =>
         word.Length > 1
@@ -239,15 +248,18 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     /// Returns true if an address points to a data store. Also checks the port and database name, because a load balancer may
     /// hide it.
     /// </summary>
-    private bool IsStoreAddress(ImmutableArray<EndpointAddress> endpoints, LinkedAddress linked) =>
-        endpoints.Any(e => e.Database is not null || (e.Port is { } port && ComponentClassifier.ClassifyByPort(port) is not null))
-        || linked.Targets.Any(t =>
-            IsStore(t)
-            || (
-                graph.FindComponent(t)!.Kind == ComponentKind.Route
-                && graph.GetDependencies(t).SelectMany(d => d.Targets).Any(IsStore)
-            )
-        );
+    private bool IsStoreAddress(ImmutableArray<EndpointAddress> endpoints, LinkedAddress linked)
+    {
+        return endpoints.Any(e => e.Database is not null || HasKnownPort(e))
+            || linked.Targets.Any(id => IsStore(id) || IsRouteToStore(id));
+
+        static bool HasKnownPort(EndpointAddress endpoint) =>
+            endpoint.Port is { } port && ComponentClassifier.ClassifyByPort(port) is not null;
+
+        bool IsRouteToStore(string id) =>
+            graph.FindComponent(id)!.Kind == ComponentKind.Route
+            && graph.GetDependencies(id).SelectMany(d => d.Targets).Any(IsStore);
+    }
 
     private bool IsStore(string id) => graph.FindComponent(id)!.Kind.IsStore();
 

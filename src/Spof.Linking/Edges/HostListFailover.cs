@@ -19,22 +19,24 @@ internal static class HostListFailover
     /// Measured with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints down, every second call fails. With
     /// a retry budget, the same happens to a busy client.
     /// </remarks>
-    public static LinkedDependency RequireAllHostsIfRoundRobinWithoutRetry(LinkedDependency linked) =>
-        linked
-            is {
-                Code:
-                {
-                    Address.Origin: AddressOrigin.ServiceDiscovery,
-                    Technology: TechnologyIds.Http,
-                    Resilience: { HasRetry: false, HasHedging: not true }
-                },
-                Edge: { Targets.Length: > 1 } edge
-            }
-            ? linked with
-            {
-                Edge = edge with { Needed = edge.Targets.Length, Weakness = RoundRobinWithoutRetryWeakness },
-            }
-            : linked;
+    public static LinkedDependency RequireAllHostsIfRoundRobinWithoutRetry(LinkedDependency linked)
+    {
+        if (linked.Code is not { Address.Origin: AddressOrigin.ServiceDiscovery, Technology: TechnologyIds.Http } call)
+        {
+            return linked;
+        }
+
+        var triesOnce = call.Resilience is { HasRetry: false, HasHedging: not true };
+        if (!triesOnce || linked.Edge is not { Targets.Length: > 1 } edge)
+        {
+            return linked;
+        }
+
+        return linked with
+        {
+            Edge = edge with { Needed = edge.Targets.Length, Weakness = RoundRobinWithoutRetryWeakness },
+        };
+    }
 
     /// <summary>
     /// Returns an edge of unknown strength for each listed host that the client may fail to skip when it is down.

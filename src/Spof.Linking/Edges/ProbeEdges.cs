@@ -25,10 +25,8 @@ internal static class ProbeEdges
         }
 
         var routes = program.Entries.Where(RouteGroupSplitter.IsRequestHandler).ToArray();
-        if (
-            container.Probes.FirstOrDefault(probe => !FindProbedEndpoints(probe, program).Any()) is { } unmatchedProbe
-            && graph.GetDependencies(component.Id).Any(d => !d.CodeDependencyIds.IsEmpty)
-        )
+        var unmatchedProbe = container.Probes.FirstOrDefault(probe => !FindProbedEndpoints(probe, program).Any());
+        if (unmatchedProbe is not null && graph.GetDependencies(component.Id).Any(d => !d.CodeDependencyIds.IsEmpty))
         {
             graph.AddUnknown(
                 new(
@@ -44,38 +42,47 @@ internal static class ProbeEdges
             from endpoint in FindProbedEndpoints(probe, program)
             from need in endpoint.Needs
             where need.Level >= DependencyImpact.Unknown
-            let dependentRouteCount = routes.Count(r =>
-                r.Needs.Any(n => n.Dependency == need.Dependency && n.Level >= DependencyImpact.Unknown)
-            )
+            let dependentRouteCount = routes.Count(route => MayRequire(route, need))
             where probe.IsLiveness || dependentRouteCount < routes.Length
             from edge in graph.GetDependencies(component.Id).Where(d => d.CodeDependencyIds.Contains(need.Dependency)).Take(1)
             orderby need.Level descending, probe.IsLiveness descending
-            select new Dependency
+            select CreateProbeEdge(probe, need, edge, dependentRouteCount);
+
+        // Run the query to completion first, because it reads the dependencies of the graph.
+        foreach (var edge in probed.DistinctBy(d => d.Targets[0]).ToList())
+        {
+            graph.AddDependency(edge);
+        }
+
+        static bool MayRequire(ProgramEntry route, ProgramEntryDependency need) =>
+            route.Needs.Any(n => n.Dependency == need.Dependency && n.Level >= DependencyImpact.Unknown);
+
+        Dependency CreateProbeEdge(ProbeDeclaration probe, ProgramEntryDependency need, Dependency edge, int dependentRouteCount)
+        {
+            var dependencyName = graph.FindComponent(edge.Targets[0])!.Name;
+            var isOptional = dependentRouteCount == 0 && edge.Strength == DependencyStrength.Soft;
+            ImmutableArray<UnknownFact> unknowns =
+                need.Level == DependencyImpact.Hard
+                    ? []
+                    :
+                    [
+                        new UnknownFact(
+                            UnknownFact.StrengthSubject,
+                            $"a probe calls {probe.Path}, and {need.Reason}",
+                            probe.At.At
+                        ),
+                    ];
+            return new Dependency
             {
                 From = component.Id,
                 Targets = edge.Targets,
                 Reaches = edge.Reaches,
                 Strength = EntryDependencyResolver.ToStrength(need.Level),
-                Weakness = CreateProbeWeakness(
-                    probe,
-                    component.Name,
-                    graph.FindComponent(edge.Targets[0])!.Name,
-                    isOptional: dependentRouteCount == 0 && edge.Strength == DependencyStrength.Soft
-                ),
+                Weakness = CreateProbeWeakness(probe, component.Name, dependencyName, isOptional),
                 Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
-                Unknowns =
-                    need.Level == DependencyImpact.Hard
-                        ? []
-                        :
-                        [
-                            new UnknownFact(
-                                UnknownFact.StrengthSubject,
-                                $"a probe calls {probe.Path}, and {need.Reason}",
-                                probe.At.At
-                            ),
-                        ],
+                Unknowns = unknowns,
             };
-        probed.DistinctBy(d => d.Targets[0]).ToList().ForEach(graph.AddDependency);
+        }
     }
 
     /// <summary>

@@ -80,16 +80,21 @@ internal static class ProxiedCalls
     private static string? FindSoleBackendProgram(TargetGraph graph, RouteDeclaration route)
     {
         var proxy = graph.FindComponent(route.Id)?.ServedBy;
-        return
-            graph.GetDependencies(route.Id).Where(d => d.Targets[0] != proxy).ToArray()
-                is [{ Targets: [var backend], Weakness: null, Client.Retries: null or 0 }]
-            && graph.FindComponent(backend) is { } component
-            && graph.GetProgram(component) is not null
-            && graph.Declaration.Routes.All(r =>
-                r.ProxyWorkloadId is null || graph.FindComponent(r.ProxyWorkloadId)?.Id != backend
-            )
-            ? backend
-            : null;
+        var backendEdges = graph.GetDependencies(route.Id).Where(d => d.Targets[0] != proxy).ToArray();
+        if (backendEdges is not [{ Targets: [var backend], Weakness: null, Client.Retries: null or 0 }])
+        {
+            return null;
+        }
+
+        if (graph.FindComponent(backend) is not { } component || graph.GetProgram(component) is null)
+        {
+            return null;
+        }
+
+        var isBackendProxy = graph.Declaration.Routes.Any(r =>
+            r.ProxyWorkloadId is { } id && graph.FindComponent(id)?.Id == backend
+        );
+        return isBackendProxy ? null : backend;
     }
 
     private static ImmutableDictionary<string, string?> MapRoutes(IEnumerable<ProxyCallRequest> requests) =>
@@ -98,21 +103,26 @@ internal static class ProxiedCalls
     private sealed record ProxyCallRequest(EntryKind Kind, ProgramEntryDependency Need, ProxyRouteMatch? Match);
 
     /// <summary>Returns the internal routes that have distinct backends, by proxy id.</summary>
-    public static ILookup<string, ServedRouteGroup> GetRoutesByProxy(TargetGraph graph) =>
-        (
-            from route in graph.Declaration.Routes
-            where
-                route is { ProxyWorkloadId: not null, IsPublic: false } && graph.FindComponent(route.ProxyWorkloadId) is not null
-            group route by graph.FindComponent(route.ProxyWorkloadId!)!.Id into all
-            let routes = all.DistinctBy(r => string.Join(' ', r.Backends.Select(b => b.Address.Host))).ToArray()
-            from route in routes
-            select new ServedRouteGroup(
-                all.Key,
-                route.Id,
-                [],
-                routes.Length == 1 && all.Any(r => RequestPath.FromPattern(r.Path).Prefix.Length == 0)
+    public static ILookup<string, ServedRouteGroup> GetRoutesByProxy(TargetGraph graph)
+    {
+        var internalRoutesByProxy = graph
+            .Declaration.Routes.Where(r =>
+                r is { ProxyWorkloadId: { } proxyId, IsPublic: false } && graph.FindComponent(proxyId) is not null
             )
-        ).ToLookup(part => part.NodeId, StringComparer.Ordinal);
+            .GroupBy(r => graph.FindComponent(r.ProxyWorkloadId!)!.Id);
+        var groups = new List<ServedRouteGroup>();
+        foreach (var proxyRoutes in internalRoutesByProxy)
+        {
+            var distinctRoutes = proxyRoutes.DistinctBy(r => string.Join(' ', r.Backends.Select(b => b.Address.Host))).ToArray();
+            var isCertain =
+                distinctRoutes.Length == 1 && proxyRoutes.Any(r => RequestPath.FromPattern(r.Path).Prefix.Length == 0);
+            groups.AddRange(
+                distinctRoutes.Select(route => new ServedRouteGroup(proxyRoutes.Key, route.Id, Routes: [], isCertain))
+            );
+        }
+
+        return groups.ToLookup(group => group.NodeId, StringComparer.Ordinal);
+    }
 
     /// <summary>
     /// Redirects a call to one route of a proxy. The strength becomes unknown if the call may take another route.

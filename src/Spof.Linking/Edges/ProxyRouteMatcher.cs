@@ -61,15 +61,16 @@ internal static class ProxyRouteMatcher
             && r.Route.Path?.Contains('*', StringComparison.Ordinal) == true
         );
         return matching
-            .Where(r =>
-                !hiding.Exists(h =>
-                    h.Pattern.Prefix.Length > r.Pattern.Prefix.Length
-                    && h.Route.Host == r.Route.Host
-                    && h.Route.ListenPort == r.Route.ListenPort
-                )
-            )
+            .Where(r => !IsHidden(r.Route, r.Pattern))
             .OrderByDescending(r => r.Pattern.Covers(called))
             .ThenByDescending(r => r.Pattern.Prefix.Length)
             .Select(r => r.Route);
+
+        bool IsHidden(RouteDeclaration route, RequestPath pattern) =>
+            hiding.Exists(h =>
+                h.Pattern.Prefix.Length > pattern.Prefix.Length
+                && h.Route.Host == route.Host
+                && h.Route.ListenPort == route.ListenPort
+            );
     }
 }

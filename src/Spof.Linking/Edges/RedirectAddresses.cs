@@ -27,15 +27,20 @@ internal static class RedirectAddresses
     }
 
     /// <summary>Returns true if an edge points to a client, that is, a program that itself depends on the provider.</summary>
-    private static bool IsRedirect(TargetGraph graph, Dependency edge) =>
-        edge
-            is {
-                Strength: DependencyStrength.Unknown,
-                Phase: UsagePhases.Request,
-                CodeDependencyIds.IsEmpty: true,
-                Targets: [var client]
-            }
-        && graph.FindComponent(client) is { Projects.IsEmpty: false }
-        && graph.FindComponent(edge.From) is { Projects.IsEmpty: false }
-        && graph.GetDependencies(client).Any(d => d.Targets.Contains(edge.From));
+    private static bool IsRedirect(TargetGraph graph, Dependency edge)
+    {
+        if (edge is not { Strength: DependencyStrength.Unknown, Phase: UsagePhases.Request, CodeDependencyIds.IsEmpty: true })
+        {
+            return false;
+        }
+
+        if (edge.Targets is not [var client] || !IsProgram(client) || !IsProgram(edge.From))
+        {
+            return false;
+        }
+
+        return graph.GetDependencies(client).Any(d => d.Targets.Contains(edge.From));
+
+        bool IsProgram(string id) => graph.FindComponent(id) is { Projects.IsEmpty: false };
+    }
 }

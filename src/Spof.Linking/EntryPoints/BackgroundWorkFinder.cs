@@ -12,53 +12,67 @@ internal static class BackgroundWorkFinder
     )
     {
         var reached = new ComponentReachability(graph).GetReachableIds(entryPoints.Select(e => e.ComponentId));
-        reached.ExceptWith(
-            graph
-                .Declaration.Workloads.Where(w => w.Role != WorkloadRole.Service)
-                .Select(w => graph.FindComponent(w.Id)?.Id)
-                .OfType<string>()
-        );
+        var nonServiceIds = graph
+            .Declaration.Workloads.Where(w => w.Role != WorkloadRole.Service)
+            .Select(w => graph.FindComponent(w.Id)?.Id)
+            .OfType<string>();
+        reached.ExceptWith(nonServiceIds);
         var wholeProgramEntryIds = entryPoints
             .Where(e => e.Kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob or EntryPointKind.Root)
             .Select(e => e.ComponentId)
             .ToHashSet(StringComparer.Ordinal);
-        return from component in graph.Components
-            let program = graph.GetProgram(component)
-            where
-                program is not null
-                && reached.Contains(component.Id)
-                && (
-                    !wholeProgramEntryIds.Contains(component.Id)
-                    || program.Entries.Any(e => RouteGroupSplitter.IsRequestHandler(e) && e.Kind != EntryKind.Other)
-                )
-            let work = program
-                .Entries.Where(e => e.Needs.Any(n => n.Level > DependencyImpact.Soft && IsBackgroundWork(e, n, component)))
-                .ToArray()
-            where work.Length > 0
-            select (component, work);
+        return graph
+            .Components.Select(c => (Program: c, Entries: FindBackgroundEntries(c)))
+            .Where(work => work.Entries.Length > 0);
 
-        // A hosted service is a consumer if its call path to a broker passes through a file that receives messages.
-        bool IsBackgroundWork(ProgramEntry entry, ProgramEntryDependency need, Component component) =>
-            entry.Kind is EntryKind.Consumer or EntryKind.Job
-            || (
-                entry.Kind == EntryKind.Background
-                && IsReachedThroughConsumer(need, graph.GetProgram(component)!)
-                && graph
-                    .GetDependencies(component.Id)
-                    .Where(d => d.CodeDependencyIds.Contains(need.Dependency))
-                    .SelectMany(d => d.Targets)
-                    .Any(IsBroker)
-            );
+        ProgramEntry[] FindBackgroundEntries(Component component)
+        {
+            if (graph.GetProgram(component) is not { } program || !reached.Contains(component.Id))
+            {
+                return [];
+            }
 
-        bool IsBroker(string id) =>
-            graph.FindComponent(id)?.Kind == ComponentKind.Broker
-            || (
-                graph.FindComponent(id)?.Kind == ComponentKind.Route
-                && graph
-                    .GetDependencies(id)
-                    .SelectMany(d => d.Targets)
-                    .Any(t => graph.FindComponent(t)?.Kind == ComponentKind.Broker)
-            );
+            if (wholeProgramEntryIds.Contains(component.Id) && !HandlesRequests(program))
+            {
+                return [];
+            }
+
+            return
+            [
+                .. program.Entries.Where(e =>
+                    e.Needs.Any(n => n.Level > DependencyImpact.Soft && IsBackgroundWork(e, n, component))
+                ),
+            ];
+        }
+
+        static bool HandlesRequests(CodeProject program) =>
+            program.Entries.Any(e => RouteGroupSplitter.IsRequestHandler(e) && e.Kind != EntryKind.Other);
+
+        bool IsBackgroundWork(ProgramEntry entry, ProgramEntryDependency need, Component component)
+        {
+            if (entry.Kind is EntryKind.Consumer or EntryKind.Job)
+            {
+                return true;
+            }
+
+            // A hosted service is a consumer if its call path to a broker passes through a file that receives messages.
+            if (entry.Kind != EntryKind.Background || !IsReachedThroughConsumer(need, graph.GetProgram(component)!))
+            {
+                return false;
+            }
+
+            return graph
+                .GetDependencies(component.Id)
+                .Where(d => d.CodeDependencyIds.Contains(need.Dependency))
+                .SelectMany(d => d.Targets)
+                .Any(id => IsBroker(id) || IsRouteToBroker(id));
+        }
+
+        bool IsBroker(string id) => graph.FindComponent(id)?.Kind == ComponentKind.Broker;
+
+        bool IsRouteToBroker(string id) =>
+            graph.FindComponent(id)?.Kind == ComponentKind.Route
+            && graph.GetDependencies(id).SelectMany(d => d.Targets).Any(IsBroker);
     }
 
     /// <summary>Returns true if the call path to a dependency passes through a file that receives messages.</summary>

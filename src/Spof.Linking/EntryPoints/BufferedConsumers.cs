@@ -31,12 +31,12 @@ internal static class BufferedConsumers
 
     private static string? FindBufferingBrokerName(TargetGraph graph, Component worker)
     {
-        if (
-            graph.GetProgram(worker) is not { } program
-            || program.Entries.Any(IsRequestHandler)
-            || program.Messages.Any(m => m.IsTemporary)
-            || !program.Entries.Any(e => IsMessageConsumer(e, program))
-        )
+        if (graph.GetProgram(worker) is not { } program || program.Entries.Any(IsRequestHandler))
+        {
+            return null;
+        }
+
+        if (program.Messages.Any(m => m.IsTemporary) || !program.Entries.Any(e => IsMessageConsumer(e, program)))
         {
             return null;
         }
@@ -44,11 +44,9 @@ internal static class BufferedConsumers
         var topics = graph
             .DaprApps.Where(app => graph.FindComponent(app.Id)!.Id == worker.Id)
             .SelectMany(app => app.Dapr!.Components)
-            .Where(c =>
-                c.Type.StartsWith("pubsub.", StringComparison.Ordinal)
-                && program.Dependencies.Any(d => DaprEdges.IsDaprCall(d) && d.Name == c.Name)
-            )
-            .Select(c => (c.Name, Keeps: c.IsDurable));
+            .Where(c => c.Type.StartsWith("pubsub.", StringComparison.Ordinal))
+            .Where(c => program.Dependencies.Any(d => DaprEdges.IsDaprCall(d) && d.Name == c.Name))
+            .Select(c => (c.Name, c.IsDurable));
         var brokers = graph
             .GetDependencies(worker.Id)
             .Where(d => d.Phase != UsagePhases.Startup)
@@ -56,8 +54,9 @@ internal static class BufferedConsumers
             .Select(graph.FindComponent)
             .OfType<Component>()
             .Where(c => c.Kind == ComponentKind.Broker)
-            .Select(c => (c.Name, Keeps: Array.Exists(DurableBrokers, server => server.Product == c.Technology)));
-        return brokers.Concat(topics).ToList() is [var first, ..] sources && sources.TrueForAll(s => s.Keeps) ? first.Name : null;
+            .Select(c => (c.Name, IsDurable: Array.Exists(DurableBrokers, server => server.Product == c.Technology)));
+        var sources = brokers.Concat(topics).ToList();
+        return sources.Count > 0 && sources.TrueForAll(s => s.IsDurable) ? sources[0].Name : null;
     }
 
     /// <summary>

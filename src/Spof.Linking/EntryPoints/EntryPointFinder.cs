@@ -153,15 +153,23 @@ internal sealed class EntryPointFinder(
     }
 
     /// <summary>Returns true for an operations tool, a route to such a tool, or a database migrator.</summary>
-    private bool IsForOperators(Component component) =>
-        component.Kind == ComponentKind.Route
-            ? GetDirectDependencies(component)
+    private bool IsForOperators(Component component)
+    {
+        if (component.Kind == ComponentKind.Route)
+        {
+            var backends = GetDirectDependencies(component)
                 .Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer))
-                .ToArray()
-                is [_, ..] backends
-                && backends.All(IsOperationsTool)
-            : IsOperationsTool(component)
-                || (component.Projects is [var only] && IsDatabaseMigrator(projects.GetValueOrDefault(only)));
+                .ToArray();
+            return backends.Length > 0 && backends.All(IsOperationsTool);
+        }
+
+        if (IsOperationsTool(component))
+        {
+            return true;
+        }
+
+        return component.Projects is [var only] && IsDatabaseMigrator(projects.GetValueOrDefault(only));
+    }
 
     private bool IsOperationsTool(Component component) =>
         ComponentClassifier.IsOperationsTool(component) || IsHealthDashboard(component);
@@ -170,16 +178,28 @@ internal sealed class EntryPointFinder(
     /// Returns true for a program that is named like a health dashboard, configures HealthChecksUI and has only soft
     /// dependencies.
     /// </summary>
-    private bool IsHealthDashboard(Component component) =>
-        graph.GetProgram(component) is { } program
-        && Array.Exists(HealthDashboardNameWords, word => program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase))
-        && program.Entries.All(e => e.Needs.All(n => n.Level <= DependencyImpact.Soft))
-        && graph
+    private bool IsHealthDashboard(Component component)
+    {
+        if (graph.GetProgram(component) is not { } program)
+        {
+            return false;
+        }
+
+        var hasDashboardName = Array.Exists(HealthDashboardNameWords, word =>
+            program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase)
+        );
+        if (!hasDashboardName || program.Entries.Any(e => e.Needs.Any(n => n.Level > DependencyImpact.Soft)))
+        {
+            return false;
+        }
+
+        var variables = graph
             .Declaration.Workloads.Where(w => graph.FindComponent(w.Id)?.Id == component.Id)
             .SelectMany(w => w.Containers)
-            .SelectMany(c => c.Environment)
-            .Concat(program.Configuration.SelectMany(f => f.Settings))
-            .Any(s => s.Key.Replace("-", "").StartsWith("HealthChecksUI", StringComparison.OrdinalIgnoreCase));
+            .SelectMany(c => c.Environment);
+        var settings = variables.Concat(program.Configuration.SelectMany(f => f.Settings));
+        return settings.Any(s => s.Key.Replace("-", "").StartsWith("HealthChecksUI", StringComparison.OrdinalIgnoreCase));
+    }
 
     private static bool IsDatabaseMigrator(CodeProject? project) =>
         project is { Kind: not ProjectKind.Web }
@@ -293,10 +313,8 @@ internal sealed class EntryPointFinder(
 
         var hardEdges = group
             .SelectMany(c => graph.GetDependencies(c.Id))
-            .Where(d =>
-                d is { Strength: DependencyStrength.Hard, Access: AccessModes.Both, Targets.Length: 1 }
-                && (d.Phase & UsagePhases.Request) != 0
-            )
+            .Where(d => d is { Strength: DependencyStrength.Hard, Access: AccessModes.Both, Targets.Length: 1 })
+            .Where(d => (d.Phase & UsagePhases.Request) != 0)
             .Select(d => (d.From, To: graph.FindComponent(d.Targets[0])?.Id ?? d.Targets[0]))
             .ToArray();
         var forward = hardEdges.ToLookup(n => n.From, n => n.To, StringComparer.Ordinal);

@@ -34,15 +34,18 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
     /// </summary>
     public IEnumerable<Component> GetServingComponents(ExposureDeclaration exposure, Component target)
     {
-        var handlers = _routes.TryGetValue(target.Id, out var route)
-            ? FindHandlersBehind(
-                target,
-                route,
-                _ports.GetBackendPorts(route),
-                ProxiedRequest.Any.NarrowToRoute(route, _routesByOwner[GetRouteOwnerId(route.Id)])!,
-                []
-            )
-            : FindHandlersAt(target.Id, _ports.GetExposurePorts(exposure), ProxiedRequest.Any, []);
+        IReadOnlyList<RequestHandling> handlers;
+        if (_routes.TryGetValue(target.Id, out var route))
+        {
+            var ports = _ports.GetBackendPorts(route);
+            var request = ProxiedRequest.Any.NarrowToRoute(route, _routesByOwner[GetRouteOwnerId(route.Id)])!;
+            handlers = FindHandlersBehind(target, route, ports, request, visited: []);
+        }
+        else
+        {
+            handlers = FindHandlersAt(target.Id, _ports.GetExposurePorts(exposure), ProxiedRequest.Any, visited: []);
+        }
+
         return handlers.Select(w => graph.FindComponent(w.Id)!);
     }
 

@@ -228,27 +228,34 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     }
 
     /// <summary>Returns the workload that serves an entry point, directly or as a route's only program, or null.</summary>
-    public static Component? FindServingProgram(TargetGraph graph, EntryPoint entryPoint) =>
-        graph.FindComponent(entryPoint.ComponentId) switch
+    public static Component? FindServingProgram(TargetGraph graph, EntryPoint entryPoint)
+    {
+        var component = graph.FindComponent(entryPoint.ComponentId);
+        if (component is not { Kind: ComponentKind.Route })
         {
-            { Kind: ComponentKind.Route } route => graph
-                .GetDependencies(route.Id)
-                .Where(d => d.Targets is [var only] && graph.FindComponent(only) is { Projects.IsEmpty: false })
-                .ToArray()
-                is [var edge]
-                ? graph.FindComponent(edge.Targets[0])
-                : null,
-            var component => component,
-        };
+            return component;
+        }
+
+        var edgesToPrograms = graph
+            .GetDependencies(component.Id)
+            .Where(d => d.Targets is [var only] && graph.FindComponent(only) is { Projects.IsEmpty: false })
+            .ToArray();
+        return edgesToPrograms is [var edge] ? graph.FindComponent(edge.Targets[0]) : null;
+    }
 
     /// <summary>
     /// Groups routes by their dependencies. Separates callers of different remote routes if the group limit allows.
     /// </summary>
-    private RouteGroup[] CreateGroups(Component program, ProgramEntry[] routes, Dependency[] edges) =>
-        CreateGroups(program, routes, edges, GetEdgeKeyWithStrength) is var fineGrainedGroups
-        && (fineGrainedGroups.Length <= MaxGroups || graph.ExternalConnections is null)
-            ? fineGrainedGroups
-            : CreateGroups(program, routes, edges, need => GetEdgeKeyWithStrength(need with { Route = null }));
+    private RouteGroup[] CreateGroups(Component program, ProgramEntry[] routes, Dependency[] edges)
+    {
+        var fineGrainedGroups = CreateGroups(program, routes, edges, GetEdgeKeyWithStrength);
+        if (fineGrainedGroups.Length <= MaxGroups || graph.ExternalConnections is null)
+        {
+            return fineGrainedGroups;
+        }
+
+        return CreateGroups(program, routes, edges, need => GetEdgeKeyWithStrength(need with { Route = null }));
+    }
 
     private RouteGroup[] CreateGroups(
         Component program,
@@ -259,28 +266,31 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     {
         // Most routes have the same dependencies as another route. A group shows the evidence of its first route.
         var needsBySignature = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
-        var groups = (
+        var routesByNeeds =
             from route in routes
-            let setting = _routeSettingsByProgram
-                .Find(s => s.Program == program.Id && MatchesRoute(s.Setting, route.Name))
-                .Setting
+            let setting = FindSetting(route)
             let routeNeeds = needsBySignature.GetOrAdd((setting, GetDependencySignature(route)), _ => GetRouteDependencies(route))
-            group (Route: ProgramRoute.FromEntry(route), routeNeeds.Needs) by (Stated: setting, routeNeeds.Key) into g
-            select new RouteGroup(
-                g.First().Route.Name,
-                [.. g.Select(r => r.Route)],
-                [.. g.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(GetEdgeKey)],
-                g.Key.Stated
-            )
-        ).ToArray();
+            group (Route: ProgramRoute.FromEntry(route), routeNeeds.Needs) by (Stated: setting, routeNeeds.Key);
+        var groups = new List<RouteGroup>();
+        foreach (var members in routesByNeeds)
+        {
+            var needs = members.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(GetEdgeKey);
+            groups.Add(
+                new RouteGroup(members.First().Route.Name, [.. members.Select(r => r.Route)], [.. needs], members.Key.Stated)
+            );
+        }
+
+        return [.. groups.Select(MakeKeyUnique)];
+
+        EntryPointSetting? FindSetting(ProgramEntry route) =>
+            _routeSettingsByProgram.Find(s => s.Program == program.Id && MatchesRoute(s.Setting, route.Name)).Setting;
 
         // Two routes can have the same display name if part of their path is hidden.
-        return
-        [
-            .. groups.Select(
-                (g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g
-            ),
-        ];
+        RouteGroup MakeKeyUnique(RouteGroup group, int index)
+        {
+            var isDuplicate = groups.Take(index).Any(before => before.Key == group.Key);
+            return isDuplicate ? group with { Key = $"{group.Key} ({index + 1})" } : group;
+        }
 
         (Dependency[] Needs, string Key) GetRouteDependencies(ProgramEntry route)
         {
@@ -382,60 +392,68 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
         if (needs.Length == 0)
         {
-            return route.Unknowns is [var unresolvedCall, ..]
-                ?
-                [
-                    edge with
-                    {
-                        Strength = GetWeakerStrength(edge.Strength, DependencyStrength.Unknown),
-                        Unknowns = [unresolvedCall with { What = UnknownFact.StrengthSubject }],
-                    },
-                ]
-                : [];
+            if (route.Unknowns is not [var unresolvedCall, ..])
+            {
+                return [];
+            }
+
+            var possibleEdge = edge with
+            {
+                Strength = GetWeakerStrength(edge.Strength, DependencyStrength.Unknown),
+                Unknowns = [unresolvedCall with { What = UnknownFact.StrengthSubject }],
+            };
+            return [possibleEdge];
+        }
+
+        if (FindEdgesToCalledGroups(edge, needs) is { } groupEdges)
+        {
+            return groupEdges;
         }
 
         if (
-            edge.Targets is [var only]
-            && only.EndsWith(AnyRouteSuffix, StringComparison.Ordinal)
-            && only[..^AnyRouteSuffix.Length] is var program
-        )
-        {
-            var called = needs
-                .Select(n =>
-                    (
-                        Need: n,
-                        Groups: _routeIndexByProgram
-                            .GetOrAdd(program, id => new(_groupsByProgram[id], g => g.RouteNames))
-                            .FindMatchingGroups(n.Route)
-                    )
-                )
-                .ToArray();
-            if (Array.TrueForAll(called, c => !c.Groups.IsEmpty))
-            {
-                return called
-                    .SelectMany(c => c.Groups, (c, g) => (c.Need, Id: GetGroupId(program, g)))
-                    .GroupBy(c => c.Id, StringComparer.Ordinal)
-                    .Select(g => CreateRouteEdge(g.MaxBy(c => c.Need.Level).Need, edge) with { Targets = [g.Key] });
-            }
-        }
-
-        return
             edge.Targets is [var host]
             && graph.ExternalConnections is not null
             && CrossRepositoryNames.IsPossiblyInternalHost(host)
-            ? needs
+        )
+        {
+            return needs
                 .GroupBy(n => n.Route)
-                .Select(same => CreateRouteEdge(same.MaxBy(n => n.Level)!, edge) with { Route = same.Key })
-            : [CreateRouteEdge(needs.MaxBy(n => n.Level)!, edge)];
+                .Select(same => CreateRouteEdge(same.MaxBy(n => n.Level)!, edge) with { Route = same.Key });
+        }
+
+        return [CreateRouteEdge(needs.MaxBy(n => n.Level)!, edge)];
+    }
+
+    /// <summary>Returns one edge for each called route group of another program, or null unless every call matches a group.</summary>
+    private IEnumerable<Dependency>? FindEdgesToCalledGroups(Dependency edge, ProgramEntryDependency[] needs)
+    {
+        if (edge.Targets is not [var target] || !target.EndsWith(AnyRouteSuffix, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var program = target[..^AnyRouteSuffix.Length];
+        var routeIndex = _routeIndexByProgram.GetOrAdd(program, id => new(_groupsByProgram[id], g => g.RouteNames));
+        var called = needs.Select(n => (Need: n, Groups: routeIndex.FindMatchingGroups(n.Route))).ToArray();
+        if (Array.Exists(called, c => c.Groups.IsEmpty))
+        {
+            return null;
+        }
+
+        return called
+            .SelectMany(c => c.Groups, (c, g) => (c.Need, Id: GetGroupId(program, g)))
+            .GroupBy(c => c.Id, StringComparer.Ordinal)
+            .Select(g => CreateRouteEdge(g.MaxBy(c => c.Need.Level).Need, edge) with { Targets = [g.Key] });
     }
 
     private static Dependency CreateRouteEdge(ProgramEntryDependency need, Dependency edge)
     {
         // An edge that merges fallbacks keeps its strength, because each call in it is individually allowed to fail.
-        var strength =
-            edge.CodeDependencyIds.Length > 1 || (edge.IsStrengthConfigured && need.Level == DependencyImpact.Unknown)
-                ? edge.Strength
-                : GetWeakerStrength(edge.Strength, EntryDependencyResolver.ToStrength(need.Level));
+        var keepsStrength =
+            edge.CodeDependencyIds.Length > 1 || (edge.IsStrengthConfigured && need.Level == DependencyImpact.Unknown);
+        var strength = keepsStrength
+            ? edge.Strength
+            : GetWeakerStrength(edge.Strength, EntryDependencyResolver.ToStrength(need.Level));
         return edge with
         {
             Strength = strength,

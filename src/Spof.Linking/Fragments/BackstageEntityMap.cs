@@ -15,47 +15,22 @@ internal sealed class BackstageEntityMap
         ImmutableArray<CodeProject> projects
     )
     {
-        var all = targets
-            .SelectMany(
-                t => t.Components.Where(c => c.CanFail && c.LivesOn is null && !CrossRepositoryNames.IsHostId(c.Id)),
-                (t, c) => (Target: t, Node: c)
-            )
-            .ToArray();
-        var services = Array.FindAll(all, n => n.Node.Kind is ComponentKind.Workload);
         _entities = entities;
-        _nodes =
-        [
-            .. from entity in entities
-            where entity.Kind is "component" or "resource"
-            let name = NameNormalizer.Normalize(entity.Name)
-            let named = Array.FindAll(all, n =>
-                n.Node.Projects.Select(id => id["code:".Length..])
-                    .Append(n.Node.Name)
-                    .Any(own => NameNormalizer.Normalize(own) == name)
-            )
-            let matches = named.Length == 0 && entity.Kind == "component" && entities.Count(e => e.Kind == "component") == 1
-                ? services
-                : named
-            where matches.Length == 1
-            select (entity, matches[0].Target, matches[0].Node),
-        ];
+        _nodes = [.. MatchEntitiesToComponents(entities, targets)];
 
         // An entity owns the file that declares its component and its code folders. A catalog with one owner owns its folder.
-        _ownersByPathPrefix =
-        [
-            .. from node in _nodes
+        var componentOwners =
+            from node in _nodes
             where node.Entity.Owner is not null
-            from pathPrefix in projects
-                .Where(p => node.Node.Projects.Contains(p.Id))
-                .Select(p => GetFolder(p.Path))
-                .Concat(node.Node.Evidence.Take(1).Select(e => e.At.Path))
-            select (pathPrefix, node.Entity.Owner!),
-            .. from entity in entities
+            from pathPrefix in GetOwnedPaths(node.Node, projects)
+            select (pathPrefix, node.Entity.Owner!);
+        var catalogOwners =
+            from entity in entities
             where entity.Owner is not null
             group entity.Owner by entity.At.Path into owners
             where owners.Distinct().Count() == 1
-            select (GetFolder(owners.Key), owners.First()),
-        ];
+            select (GetFolder(owners.Key), owners.First());
+        _ownersByPathPrefix = [.. componentOwners, .. catalogOwners];
     }
 
     /// <summary>A gap for each component entity that has dependencies but matches no component.</summary>
@@ -79,13 +54,66 @@ internal sealed class BackstageEntityMap
     public IEnumerable<SharedName> GetApiNames(
         DeploymentTarget target,
         Func<BackstageEntity, ImmutableArray<string>> getReferences
-    ) =>
-        from node in _nodes
-        where node.Target.Id == target.Id
-        let id = target.Components.FirstOrDefault(c => c.Id == node.Node.Id + RouteGroupSplitter.AnyRouteSuffix)?.Id
-            ?? node.Node.Id
-        from reference in getReferences(node.Entity)
-        select new SharedName(SharedNameKind.Api, reference, id, new(EvidenceLayer.Config, node.Entity.At, reference));
+    )
+    {
+        foreach (var node in _nodes.Where(n => n.Target.Id == target.Id))
+        {
+            var anyRoute = target.Components.FirstOrDefault(c => c.Id == node.Node.Id + RouteGroupSplitter.AnyRouteSuffix);
+            var id = anyRoute?.Id ?? node.Node.Id;
+            foreach (var reference in getReferences(node.Entity))
+            {
+                yield return new SharedName(
+                    SharedNameKind.Api,
+                    reference,
+                    id,
+                    new(EvidenceLayer.Config, node.Entity.At, reference)
+                );
+            }
+        }
+    }
+
+    private static IEnumerable<(BackstageEntity Entity, DeploymentTarget Target, Component Node)> MatchEntitiesToComponents(
+        IReadOnlyList<BackstageEntity> entities,
+        DeploymentTarget[] targets
+    )
+    {
+        var all = targets
+            .SelectMany(
+                t => t.Components.Where(c => c.CanFail && c.LivesOn is null && !CrossRepositoryNames.IsHostId(c.Id)),
+                (t, c) => (Target: t, Node: c)
+            )
+            .ToArray();
+        var services = Array.FindAll(all, n => n.Node.Kind is ComponentKind.Workload);
+        foreach (var entity in entities.Where(e => e.Kind is "component" or "resource"))
+        {
+            var name = NameNormalizer.Normalize(entity.Name);
+            var matches = Array.FindAll(all, n => HasNormalizedName(n.Node, name));
+            if (matches.Length == 0 && IsOnlyComponentEntity(entity))
+            {
+                matches = services;
+            }
+
+            if (matches is [var match])
+            {
+                yield return (entity, match.Target, match.Node);
+            }
+        }
+
+        bool IsOnlyComponentEntity(BackstageEntity entity) =>
+            entity.Kind == "component" && entities.Count(e => e.Kind == "component") == 1;
+    }
+
+    private static bool HasNormalizedName(Component component, string name)
+    {
+        var projectNames = component.Projects.Select(id => id["code:".Length..]);
+        return projectNames.Append(component.Name).Any(own => NameNormalizer.Normalize(own) == name);
+    }
+
+    private static IEnumerable<string> GetOwnedPaths(Component component, ImmutableArray<CodeProject> projects)
+    {
+        var codeFolders = projects.Where(p => component.Projects.Contains(p.Id)).Select(p => GetFolder(p.Path));
+        return codeFolders.Concat(component.Evidence.Take(1).Select(e => e.At.Path));
+    }
 
     private static string GetFolder(string path) => path[..(path.LastIndexOf('/') + 1)];
 }

@@ -158,7 +158,9 @@ internal sealed class CrossRepositoryHostLinker(
     /// <param name="isSearchedLocally">True if the repository's own names were already searched.</param>
     private void AddEdge(string repository, Dependency edge, Func<string, SharedName?> findRequiredName, bool isSearchedLocally)
     {
-        var (targets, joined, findsMembers) = (new List<string>(), new List<NameProvider>(), edge.Targets.Length > 1);
+        var targets = new List<string>();
+        var joined = new List<NameProvider>();
+        var findsMembers = edge.Targets.Length > 1;
         foreach (var target in edge.Targets)
         {
             if (findRequiredName(target) is not { } need)
@@ -177,10 +179,7 @@ internal sealed class CrossRepositoryHostLinker(
             return;
         }
 
-        var cluster =
-            findsMembers && joined.Count == targets.Count && joined.Select(p => p.Name.Cluster).Distinct().ToArray() is [{ } one]
-                ? one
-                : null;
+        var cluster = findsMembers && joined.Count == targets.Count ? FindCommonCluster(joined) : null;
         ImmutableArray<string> ids = cluster is null ? [.. targets.Distinct()] : [cluster];
         var providedAccess = joined is [{ Name.Serves: { } serves }] ? serves : edge.Reaches;
         var call = edge with
@@ -193,20 +192,39 @@ internal sealed class CrossRepositoryHostLinker(
             Route = null,
         };
         var servedParts = joined.Count > 0 && ids is [var only] ? _parts[only] : [];
-        var groups =
-            servedParts.Any() && edge.Route is { } route
-                ? _routes.GetOrAdd(ids[0], _ => new([.. servedParts], part => part.Routes)).FindMatchingGroups(route)
-                : [];
-        foreach (var need in groups.IsEmpty ? [call] : groups.Select(group => call with { Targets = [group.PartId] }))
+        AddCallEdges(call, edge.Route, servedParts);
+    }
+
+    private static string? FindCommonCluster(List<NameProvider> providers)
+    {
+        var clusters = providers.Select(p => p.Name.Cluster).Distinct().ToArray();
+        return clusters is [var only] ? only : null;
+    }
+
+    /// <summary>Adds the edge of a call, narrowed to the called route groups if they are known, and its edges to proxy routes.</summary>
+    private void AddCallEdges(Dependency call, string? route, IEnumerable<ServedRouteGroup> servedParts)
+    {
+        ImmutableArray<ServedRouteGroup> groups = [];
+        if (servedParts.Any() && route is not null)
         {
-            graph.AddDependency(need);
+            var routeIndex = _routes.GetOrAdd(call.Targets[0], _ => new([.. servedParts], part => part.Routes));
+            groups = routeIndex.FindMatchingGroups(route);
+        }
+
+        if (groups.IsEmpty)
+        {
+            graph.AddDependency(call);
+        }
+
+        foreach (var group in groups)
+        {
+            graph.AddDependency(call with { Targets = [group.PartId] });
         }
 
         foreach (var proxyRoute in servedParts.Where(part => part.Routes.IsEmpty && call.Strength != DependencyStrength.Soft))
         {
-            graph.AddDependency(
-                ProxiedCalls.CreateEdgeToProxyRoute(proxyRoute, call, graph.FindComponent(proxyRoute.NodeId)!.Name)
-            );
+            var proxyName = graph.FindComponent(proxyRoute.NodeId)!.Name;
+            graph.AddDependency(ProxiedCalls.CreateEdgeToProxyRoute(proxyRoute, call, proxyName));
         }
     }
 

@@ -52,27 +52,30 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
     public IEnumerable<SharedName> RequiredNames =>
         graph
             .Components.Where(c => IsHostId(c.Id))
-            .Select(c => new SharedName(
-                c.Kind.IsStore() ? SharedNameKind.Database : SharedNameKind.Host,
-                c.Id[HostIdPrefix.Length..],
-                c.Id,
-                c.Evidence[0]
-            )
-            {
-                MayBeOutside = !_platformHostIds.Contains(c.Id),
-                FindsMembers = _platformHostIds.Contains(c.Id) && !_directlyConnectedHostIds.Contains(c.Id),
-                NamesNamespace = !_unqualifiedHostIds.Contains(c.Id),
-            })
+            .Select(CreateRequiredHostName)
             .Concat(_requiredCode.Where(n => graph.FindComponent(n.NodeId) is not null))
-            .Concat(
-                graph
-                    .Declaration.Routes.Where(r =>
-                        r is { IngressClass: not null, ProxyWorkloadId: null } && graph.FindComponent(r.Id) is not null
-                    )
-                    .Select(r => new SharedName(SharedNameKind.IngressClass, r.IngressClass!, r.Id, r.At))
-            )
+            .Concat(GetRequiredIngressClassNames())
             .Concat(GetScalableWorkloadNames())
             .Concat(GetMessageNames(isSent: false));
+
+    private SharedName CreateRequiredHostName(Component host)
+    {
+        var kind = host.Kind.IsStore() ? SharedNameKind.Database : SharedNameKind.Host;
+        var isPlatformHost = _platformHostIds.Contains(host.Id);
+        return new SharedName(kind, host.Id[HostIdPrefix.Length..], host.Id, host.Evidence[0])
+        {
+            MayBeOutside = !isPlatformHost,
+            FindsMembers = isPlatformHost && !_directlyConnectedHostIds.Contains(host.Id),
+            NamesNamespace = !_unqualifiedHostIds.Contains(host.Id),
+        };
+    }
+
+    private IEnumerable<SharedName> GetRequiredIngressClassNames() =>
+        graph
+            .Declaration.Routes.Where(r =>
+                r is { IngressClass: not null, ProxyWorkloadId: null } && graph.FindComponent(r.Id) is not null
+            )
+            .Select(r => new SharedName(SharedNameKind.IngressClass, r.IngressClass!, r.Id, r.At));
 
     public IEnumerable<SharedName> ProvidedNames =>
         GetProvidedHostNames()

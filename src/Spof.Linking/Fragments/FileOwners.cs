@@ -10,19 +10,9 @@ internal static class FileOwners
     public static SourceRepository AssignOwners(SourceRepository repository, SystemModel system, Func<string, string?> getOwner)
     {
         var evidence = system
-            .AnalyzedTargets.SelectMany(t =>
-                t.Components.SelectMany(c => c.Evidence)
-                    .Concat(t.Dependencies.SelectMany(d => d.Evidence))
-                    .Concat(t.EntryPoints.SelectMany(e => e.Evidence))
-            )
+            .AnalyzedTargets.SelectMany(GetTargetEvidence)
             .Concat(system.CodeFindings.SelectMany(f => f.Evidence))
-            .Concat(
-                system.Projects.SelectMany(p =>
-                    p.Dependencies.SelectMany(d => d.Evidence)
-                        .Concat(p.State.SelectMany(s => s.Evidence))
-                        .Concat(p.Messages.Select(m => m.At))
-                )
-            );
+            .Concat(system.Projects.SelectMany(GetProjectEvidence));
         var paths = evidence
             .Select(e => e.At.Path)
             .Concat(system.Inputs.Select(i => i.Path))
@@ -40,4 +30,16 @@ internal static class FileOwners
             FileOwners = owners.Where(o => o.Value != mostCommonOwner).ToImmutableSortedDictionary(StringComparer.Ordinal),
         };
     }
+
+    private static IEnumerable<Evidence> GetTargetEvidence(DeploymentTarget target) =>
+        target
+            .Components.SelectMany(c => c.Evidence)
+            .Concat(target.Dependencies.SelectMany(d => d.Evidence))
+            .Concat(target.EntryPoints.SelectMany(e => e.Evidence));
+
+    private static IEnumerable<Evidence> GetProjectEvidence(CodeProject project) =>
+        project
+            .Dependencies.SelectMany(d => d.Evidence)
+            .Concat(project.State.SelectMany(s => s.Evidence))
+            .Concat(project.Messages.Select(m => m.At));
 }

@@ -115,19 +115,24 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
     private Component QualifyComponentOfTarget(Component component, DeploymentTarget target)
     {
         var isDevelopmentOnly = target is not { StandsInFor: null, IsUnpublished: false };
-        return isDevelopmentOnly && component.CanFail && !CrossRepositoryNames.IsHostId(component.Id)
-            ? WithUnknownRedundancy(Qualify(component), target.StandsInFor)
-            : Qualify(component);
+        if (isDevelopmentOnly && component.CanFail && !CrossRepositoryNames.IsHostId(component.Id))
+        {
+            return WithUnknownRedundancy(Qualify(component), target.StandsInFor);
+        }
+
+        return Qualify(component);
     }
 
     private string? QualifyOptionalId(string? id) => id is null ? null : QualifyId(id);
 
-    private static string AddPrefixUnlessShared(string idPrefix, string id) =>
-        CrossRepositoryNames.IsHostId(id)
-        || id.StartsWith("image:", StringComparison.Ordinal)
-        || id.StartsWith("domain:", StringComparison.Ordinal)
-            ? id
-            : $"{idPrefix}/{id}";
+    private static string AddPrefixUnlessShared(string idPrefix, string id)
+    {
+        var isShared =
+            CrossRepositoryNames.IsHostId(id)
+            || id.StartsWith("image:", StringComparison.Ordinal)
+            || id.StartsWith("domain:", StringComparison.Ordinal);
+        return isShared ? id : $"{idPrefix}/{id}";
+    }
 
     /// <summary>Clears a component's redundancy. A development deployment shows dependencies but not instance counts.</summary>
     private static Component WithUnknownRedundancy(Component component, string? format) =>
@@ -157,10 +162,12 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
     }
 
     /// <summary>Prefixes a display name with the repository name, unless it already starts with it.</summary>
-    private string QualifyName(string name) =>
-        name.Split(' ', 2)[0] is var word && (word == repository || word.StartsWith(repository + "-", StringComparison.Ordinal))
-            ? name
-            : $"{repository}/{name}";
+    private string QualifyName(string name)
+    {
+        var firstWord = name.Split(' ', 2)[0];
+        var isQualified = firstWord == repository || firstWord.StartsWith(repository + "-", StringComparison.Ordinal);
+        return isQualified ? name : $"{repository}/{name}";
+    }
 
     private Component Qualify(Component component) =>
         CrossRepositoryNames.IsHostId(component.Id)

@@ -69,17 +69,7 @@ public static class FragmentMerge
     )
     {
         var placeholderEvidence = new Evidence(EvidenceLayer.Manifest, new("", 1), "");
-        var providers = new ProviderIndex(
-            [
-                .. heads.Select(h =>
-                    (
-                        h.Repository,
-                        ImmutableArray.CreateRange(h.Provides, p => new SharedName(p.Kind, p.Name, "", placeholderEvidence))
-                    )
-                ),
-            ],
-            settings
-        );
+        var providers = new ProviderIndex([.. heads.Select(h => (h.Repository, GetProvidedNames(h)))], settings);
         var edges = new HashSet<(string From, string To)>();
         foreach (var head in heads)
         {
@@ -87,10 +77,8 @@ public static class FragmentMerge
             var isShared = head.Provides.Any(p => p.Kind is SharedNameKind.Image or SharedNameKind.Package);
             foreach (var need in head.Needs)
             {
-                var found =
-                    isShared && need.Kind == SharedNameKind.Host && !need.Name.Contains('.')
-                        ? providers.FindHostsWithSameFirstLabel(need.Name)
-                        : [];
+                var isShortHostName = need.Kind == SharedNameKind.Host && !need.Name.Contains('.');
+                var found = isShared && isShortHostName ? providers.FindHostsWithSameFirstLabel(need.Name) : [];
                 foreach (var provider in found.Concat(providers.FindPossibleProviders(head.Repository, need)))
                 {
                     edges.Add((head.Repository, provider.Repository));
@@ -98,9 +86,13 @@ public static class FragmentMerge
             }
         }
 
-        var (needs, neededBy) = (edges.ToLookup(e => e.From, e => e.To), edges.ToLookup(e => e.To, e => e.From));
+        var needs = edges.ToLookup(e => e.From, e => e.To);
+        var neededBy = edges.ToLookup(e => e.To, e => e.From);
         var affected = ComponentReachability.GetTransitiveClosure(changed, name => neededBy[name]);
         return (affected, ComponentReachability.GetTransitiveClosure(affected, name => needs[name]));
+
+        ImmutableArray<SharedName> GetProvidedNames(FragmentHeader head) =>
+            ImmutableArray.CreateRange(head.Provides, p => new SharedName(p.Kind, p.Name, NodeId: "", placeholderEvidence));
     }
 
     private static Gap CreateUnreadRepositoryGap(FragmentHeader head, int weight) =>

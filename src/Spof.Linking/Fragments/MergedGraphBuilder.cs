@@ -62,38 +62,38 @@ internal sealed class MergedGraphBuilder
         AddIngressControllerEdges();
         var entryPoints = GetEntryPoints(analyzedRepositories);
         var reached = new ComponentReachability(_graph).GetReachableIds(entryPoints.Select(e => e.ComponentId));
+        AddEventEdges(entryPoints);
+        var unreached = _targets
+            .Where(t => analyzedRepositories?.Contains(t.Repository) != false)
+            .SelectMany(t => t.Target.Unreached)
+            .Where(id => !reached.Contains(id) && !_hostingWorkloadById.ContainsKey(id));
+        return _graph.ToTarget(TargetRole.Judged, entryPoints, [.. unreached]);
+    }
+
+    private void AddEventEdges(ImmutableArray<EntryPoint> entryPoints)
+    {
         var messages = _fragments
             .SelectMany(f => f.Body.Hosts)
             .DistinctBy(h => h.NodeId)
             .ToDictionary(h => h.NodeId, h => h.Messages, StringComparer.Ordinal);
-        var brokers = _graph
-            .Dependencies.SelectMany(
-                d =>
-                    d.Targets.Select(_graph.FindComponent)
-                        .Where(c => c is { Kind: ComponentKind.Broker } or { StoreBehind: ComponentKind.Broker }),
-                (d, broker) => (Client: GetProgramId(d.From), Broker: broker!.LivesOn ?? broker.Id)
-            )
-            .ToLookup(b => b.Client, b => b.Broker, StringComparer.Ordinal);
-        EventEdges.AddEventEdges(
-            _graph,
-            entryPoints,
-            c => messages.GetValueOrDefault(c.Id, []),
-            (one, other) =>
-                _graph.FindComponent(one)!.Repository == _graph.FindComponent(other)!.Repository
-                || !brokers.Contains(one)
-                || !brokers.Contains(other)
-                || brokers[one].Intersect(brokers[other]).Any()
-        );
-        return _graph.ToTarget(
-            TargetRole.Judged,
-            entryPoints,
-            [
-                .. _targets
-                    .Where(t => analyzedRepositories?.Contains(t.Repository) != false)
-                    .SelectMany(t => t.Target.Unreached)
-                    .Where(id => !reached.Contains(id) && !_hostingWorkloadById.ContainsKey(id)),
-            ]
-        );
+        var brokerUses =
+            from dependency in _graph.Dependencies
+            from target in dependency.Targets.Select(_graph.FindComponent)
+            where target is { Kind: ComponentKind.Broker } or { StoreBehind: ComponentKind.Broker }
+            select (Client: GetProgramId(dependency.From), Broker: target.LivesOn ?? target.Id);
+        var brokers = brokerUses.ToLookup(b => b.Client, b => b.Broker, StringComparer.Ordinal);
+        EventEdges.AddEventEdges(_graph, entryPoints, c => messages.GetValueOrDefault(c.Id, []), MayShareBroker);
+
+        bool MayShareBroker(string one, string other)
+        {
+            if (_graph.FindComponent(one)!.Repository == _graph.FindComponent(other)!.Repository)
+            {
+                return true;
+            }
+
+            var areBrokersKnown = brokers.Contains(one) && brokers.Contains(other);
+            return !areBrokersKnown || brokers[one].Intersect(brokers[other]).Any();
+        }
     }
 
     private string GetProgramId(string id) => _graph.FindComponent(id)?.PartOf ?? id;
@@ -286,23 +286,19 @@ internal sealed class MergedGraphBuilder
             )
             .Select(GetProgramId)
             .ToHashSet(StringComparer.Ordinal);
-        var byIsCalledRoot = _targets
+        var candidates = _targets
             .Where(t => analyzedRepositories?.Contains(t.Repository) != false)
             .SelectMany(t => t.Target.EntryPoints)
-            .Where(e =>
-                !CrossRepositoryNames.IsHostId(e.ComponentId)
-                && !(e.Kind == EntryPointKind.Root && _hostingWorkloadById.ContainsKey(e.ComponentId))
-            )
+            .Where(e => !CrossRepositoryNames.IsHostId(e.ComponentId) && !IsHostedRoot(e));
+        var byIsCalledRoot = candidates
             .Select(e => e with { ComponentId = _hostingWorkloadById.GetValueOrDefault(e.ComponentId, e.ComponentId) })
             .ToLookup(e => e.Kind == EntryPointKind.Root && called.Contains(GetProgramId(e.ComponentId)));
         var reached = new ComponentReachability(_graph).GetReachableIds(byIsCalledRoot[false].Select(e => e.ComponentId));
-        return
-        [
-            .. byIsCalledRoot[false]
-                .Concat(byIsCalledRoot[true].Where(e => !reached.Contains(GetProgramId(e.ComponentId))))
-                .DistinctBy(e => e.Id)
-                .OrderBy(e => e.Tier)
-                .ThenBy(e => e.Id, StringComparer.Ordinal),
-        ];
+        var unreachedRoots = byIsCalledRoot[true].Where(e => !reached.Contains(GetProgramId(e.ComponentId)));
+        var entryPoints = byIsCalledRoot[false].Concat(unreachedRoots).DistinctBy(e => e.Id);
+        return [.. entryPoints.OrderBy(e => e.Tier).ThenBy(e => e.Id, StringComparer.Ordinal)];
+
+        bool IsHostedRoot(EntryPoint entryPoint) =>
+            entryPoint.Kind == EntryPointKind.Root && _hostingWorkloadById.ContainsKey(entryPoint.ComponentId);
     }
 }

@@ -47,28 +47,12 @@ public sealed class PartialSystem
             .Select(p => (Project: p, Code: CreateSharedCode(p, codeIds)))
             .Where(s => s.Project.Kind != ProjectKind.Library || !s.Code.Calls.IsEmpty || !s.Code.Packages.IsEmpty)
             .ToArray();
-        var provides = SortDistinct(
-            CollectFromTargets(
-                    (t, ends, id) => ends.ProvidedNames.Concat(entities.GetApiNames(t, e => e.Provides)).Select(id.Qualify)
-                )
-                .Concat(
-                    shared.SelectMany(s =>
-                        GetProvidedNames(
-                            s.Project,
-                            name,
-                            shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1,
-                            s.Code.ProjectId
-                        )
-                    )
-                )
-                .Concat(System.Gaps.Where(IsAutoscalerForOtherRepository).Select(g => codeIds.Qualify(g.ProvidedScale!)))
-        );
-        var needs = SortDistinct(
-            CollectFromTargets(
-                    (t, ends, id) => ends.RequiredNames.Concat(entities.GetApiNames(t, e => e.Needs)).Select(id.Qualify)
-                )
-                .Concat(shared.SelectMany(s => GetRequiredNames(s.Project, s.Code)))
-        );
+        var provides = CollectProvidedNames();
+        var needs = CollectRequiredNames();
+        var reportedFindings = findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: >= FindingLevel.Warning });
+        var acceptedFindings = findingsWithAcceptances
+            .Where(f => f is { TargetRole: TargetRole.Judged, Acceptance: not null })
+            .Where(f => f is not { TargetId: null, Stated: not null });
         return new(
             head with
             {
@@ -79,64 +63,12 @@ public sealed class PartialSystem
             {
                 Provides = provides,
                 Needs = needs,
-                System = System with
-                {
-                    Targets = CollectFromTargets<DeploymentTarget>((t, _, id) => [id.Qualify(t)]),
-                    Repositories =
-                    [
-                        FileOwners.AssignOwners(new(name) { Commit = head.Commit }, System, path =>
-                            settings.Owner ?? entities.FindOwner(path) ?? getCodeOwner(path)
-                        ),
-                    ],
-                    Variants = [],
-                    Suppressions = [],
-                    Gaps = [.. System.Gaps.Select(MarkIfResolvableByMerge), .. entities.Gaps],
-                    Inputs = [.. System.Inputs.Select(i => i with { Path = codeIds.QualifyPath(i.Path) })],
-                    Projects = [.. System.Projects.Select(codeIds.Qualify)],
-                    CodeFindings =
-                    [
-                        .. System.CodeFindings.Select(f =>
-                            f with
-                            {
-                                NodeId = codeIds.QualifyCodeId(f.NodeId),
-                                ProjectId = codeIds.QualifyCodeId(f.ProjectId),
-                            }
-                        ),
-                    ],
-                },
-                Findings =
-                [
-                    .. findings
-                        .Where(f => f is { TargetRole: TargetRole.Judged, Level: >= FindingLevel.Warning })
-                        .Select(QualifyFinding),
-                ],
-                Risks =
-                [
-                    .. from finding in findingsWithAcceptances
-                    where
-                        finding
-                            is { TargetRole: TargetRole.Judged, Acceptance: not null }
-                                and not { TargetId: null, Stated: not null }
-                    let acceptance = finding.Acceptance!
-                    select new StoredAcceptance(
-                        finding.RuleId,
-                        QualifyFinding(finding).NodeId,
-                        acceptance.Owner,
-                        acceptance.Reason,
-                        acceptance.Until,
-                        acceptance.Ticket,
-                        acceptance.At
-                    ),
-                ],
+                System = QualifySystem(),
+                Findings = [.. reportedFindings.Select(QualifyFinding)],
+                Risks = [.. acceptedFindings.Select(ToStoredAcceptance)],
                 Rules = settings.Rules,
-                Checks = CollectFromTargets(
-                    (t, _, id) =>
-                        t.Components.Where(c => !c.Checks.IsEmpty).Select(c => new FailedChecks(id.QualifyId(c.Id), c.Checks))
-                ),
-                Parts = CollectFromTargets(
-                    (_, ends, id) =>
-                        ends.ServedParts.Select(p => p with { NodeId = id.QualifyId(p.NodeId), PartId = id.QualifyId(p.PartId) })
-                ),
+                Checks = CollectFromTargets((t, _, id) => GetFailedChecks(t, id)),
+                Parts = CollectFromTargets((_, ends, id) => GetServedParts(ends, id)),
                 Hosts = CollectFromTargets(
                     (_, ends, id) => ends.CodeHosts.Select(h => h with { NodeId = id.QualifyId(h.NodeId) })
                 ),
@@ -144,12 +76,76 @@ public sealed class PartialSystem
             }
         );
 
+        ImmutableArray<SharedName> CollectProvidedNames()
+        {
+            var targetNames = CollectFromTargets(
+                (t, ends, id) => ends.ProvidedNames.Concat(entities.GetApiNames(t, e => e.Provides)).Select(id.Qualify)
+            );
+            var isOnlyProgram = shared.Count(s => s.Project.Kind != ProjectKind.Library) == 1;
+            var codeNames = shared.SelectMany(s => GetProvidedNames(s.Project, name, isOnlyProgram, s.Code.ProjectId));
+            var autoscalerNames = System
+                .Gaps.Where(IsAutoscalerForOtherRepository)
+                .Select(g => codeIds.Qualify(g.ProvidedScale!));
+            return SortDistinct(targetNames.Concat(codeNames).Concat(autoscalerNames));
+        }
+
+        ImmutableArray<SharedName> CollectRequiredNames()
+        {
+            var targetNames = CollectFromTargets(
+                (t, ends, id) => ends.RequiredNames.Concat(entities.GetApiNames(t, e => e.Needs)).Select(id.Qualify)
+            );
+            var codeNames = shared.SelectMany(s => GetRequiredNames(s.Project, s.Code));
+            return SortDistinct(targetNames.Concat(codeNames));
+        }
+
+        SystemModel QualifySystem() =>
+            System with
+            {
+                Targets = CollectFromTargets<DeploymentTarget>((t, _, id) => [id.Qualify(t)]),
+                Repositories = [FileOwners.AssignOwners(new(name) { Commit = head.Commit }, System, FindOwner)],
+                Variants = [],
+                Suppressions = [],
+                Gaps = [.. System.Gaps.Select(MarkIfResolvableByMerge), .. entities.Gaps],
+                Inputs = [.. System.Inputs.Select(i => i with { Path = codeIds.QualifyPath(i.Path) })],
+                Projects = [.. System.Projects.Select(codeIds.Qualify)],
+                CodeFindings = [.. System.CodeFindings.Select(QualifyCodeFinding)],
+            };
+
+        string? FindOwner(string path) => settings.Owner ?? entities.FindOwner(path) ?? getCodeOwner(path);
+
+        CodeFinding QualifyCodeFinding(CodeFinding finding) =>
+            finding with
+            {
+                NodeId = codeIds.QualifyCodeId(finding.NodeId),
+                ProjectId = codeIds.QualifyCodeId(finding.ProjectId),
+            };
+
+        StoredAcceptance ToStoredAcceptance(Finding finding)
+        {
+            var acceptance = finding.Acceptance!;
+            return new StoredAcceptance(
+                finding.RuleId,
+                QualifyFinding(finding).NodeId,
+                acceptance.Owner,
+                acceptance.Reason,
+                acceptance.Until,
+                acceptance.Ticket,
+                acceptance.At
+            );
+        }
+
         ImmutableArray<T> CollectFromTargets<T>(
             Func<DeploymentTarget, CrossRepositoryNames, FragmentIdQualifier, IEnumerable<T>> selector
         ) => [.. _analyzedTargets.SelectMany(t => selector(t.Target, t.Ends, ids[t.Target.Id]))];
 
         Finding QualifyFinding(Finding finding) => (finding.TargetId is { } target ? ids[target] : codeIds).Qualify(finding);
     }
+
+    private static IEnumerable<FailedChecks> GetFailedChecks(DeploymentTarget target, FragmentIdQualifier ids) =>
+        target.Components.Where(c => !c.Checks.IsEmpty).Select(c => new FailedChecks(ids.QualifyId(c.Id), c.Checks));
+
+    private static IEnumerable<ServedRouteGroup> GetServedParts(CrossRepositoryNames names, FragmentIdQualifier ids) =>
+        names.ServedParts.Select(p => p with { NodeId = ids.QualifyId(p.NodeId), PartId = ids.QualifyId(p.PartId) });
 
     private static bool IsAutoscalerForOtherRepository(Gap gap) =>
         gap.ProvidedScale is not null && NonProductFolders.GetPurpose(gap.At.Path) == FolderPurpose.Product;
@@ -194,26 +190,23 @@ public sealed class PartialSystem
     }
 
     /// <summary>Returns the hosts and packages that shared code requires regardless of where it runs.</summary>
-    private static IEnumerable<SharedName> GetRequiredNames(CodeProject project, SharedCode code) =>
-        code
-            .Calls.SelectMany(
-                call => call.Endpoints.Where(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host)),
-                (call, e) =>
-                    new SharedName(
-                        SharedNameKind.Host,
-                        CrossRepositoryNames.GetCanonicalPlatformName(e.Host, null) ?? e.Host,
-                        code.ProjectId,
-                        call.Evidence[^1]
-                    )
-            )
-            .Concat(
-                code.Packages.Select(package => new SharedName(
-                    SharedNameKind.Package,
-                    package,
-                    code.ProjectId,
-                    new(EvidenceLayer.Code, new(project.Path, 1), package)
-                ))
-            );
+    private static IEnumerable<SharedName> GetRequiredNames(CodeProject project, SharedCode code)
+    {
+        foreach (var call in code.Calls)
+        {
+            foreach (var endpoint in call.Endpoints.Where(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host)))
+            {
+                var host = CrossRepositoryNames.GetCanonicalPlatformName(endpoint.Host, namespaceName: null) ?? endpoint.Host;
+                yield return new SharedName(SharedNameKind.Host, host, code.ProjectId, call.Evidence[^1]);
+            }
+        }
+
+        foreach (var package in code.Packages)
+        {
+            var evidence = new Evidence(EvidenceLayer.Code, new(project.Path, 1), package);
+            yield return new SharedName(SharedNameKind.Package, package, code.ProjectId, evidence);
+        }
+    }
 
     /// <summary>Returns the production libraries, and the programs that no manifest in this repository deploys.</summary>
     private IEnumerable<CodeProject> GetSharedProjects()

@@ -101,12 +101,16 @@ internal sealed class ProviderIndex
         kind is SharedNameKind.Database or SharedNameKind.Route ? SharedNameKind.Host : kind;
 
     /// <summary>Replaces the "default" namespace in a name with the one that <c>org.yml</c> assigns to the repository.</summary>
-    public string ApplyRepositoryNamespace(string repository, SharedNameKind kind, string name) =>
-        GetLookupKind(kind) is SharedNameKind.Host or SharedNameKind.Scale
-        && name.EndsWith(DefaultNamespaceSuffix, StringComparison.Ordinal)
-        && _namespaceByRepository[repository] is { } space
-            ? $"{name[..^DefaultNamespaceSuffix.Length]}.{space}"
-            : name;
+    public string ApplyRepositoryNamespace(string repository, SharedNameKind kind, string name)
+    {
+        var hasNamespace = GetLookupKind(kind) is SharedNameKind.Host or SharedNameKind.Scale;
+        if (!hasNamespace || !name.EndsWith(DefaultNamespaceSuffix, StringComparison.Ordinal))
+        {
+            return name;
+        }
+
+        return _namespaceByRepository[repository] is { } space ? $"{name[..^DefaultNamespaceSuffix.Length]}.{space}" : name;
+    }
 
     /// <summary>Returns true for a <c>name.namespace</c> host if some repository has a Service in that namespace.</summary>
     public bool IsInCluster(string host) => host.Split('.') is [_, var space] && _knownNamespaces.Contains(space);

@@ -62,16 +62,25 @@ internal sealed class DirectlyAddressedPods(TargetGraph graph)
     /// <summary>Returns the id of the workload that a pod component belongs to, or null for any other id.</summary>
     public string? FindWorkloadId(string id) => _workloadByPodId.GetValueOrDefault(id);
 
-    private string? FindPodName(string host, Component component) =>
-        _singlePodServicesByName[host.Split('.')[0]]
-            .FirstOrDefault(n => n.WorkloadIds.Any(id => graph.FindComponent(id)?.Id == component.Id))
-            ?.Pod
-        ?? (
-            graph.Declaration.Kind == TargetKind.Kubernetes
-            && host.Split('.') is [var name, _, ..]
-            && name.StartsWith(component.Name + "-", StringComparison.OrdinalIgnoreCase)
-            && int.TryParse(name.AsSpan(component.Name.Length + 1), out _)
-                ? name
-                : null
-        );
+    private string? FindPodName(string host, Component component)
+    {
+        var labels = host.Split('.');
+        var name = labels[0];
+        var service = _singlePodServicesByName[name]
+            .FirstOrDefault(n => n.WorkloadIds.Any(id => graph.FindComponent(id)?.Id == component.Id));
+        if (service?.Pod is { } pod)
+        {
+            return pod;
+        }
+
+        if (graph.Declaration.Kind != TargetKind.Kubernetes || labels.Length < 2)
+        {
+            return null;
+        }
+
+        var isNumberedPod =
+            name.StartsWith(component.Name + "-", StringComparison.OrdinalIgnoreCase)
+            && int.TryParse(name.AsSpan(component.Name.Length + 1), out _);
+        return isNumberedPod ? name : null;
+    }
 }

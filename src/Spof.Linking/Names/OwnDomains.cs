@@ -26,9 +26,10 @@ internal sealed class OwnDomains
             from route in manifests.Targets.SelectMany(target => target.Routes)
             where route.Host is not null
             select (Host: route.Host!, route.At.At);
-        var served = manifests
+        var customDomains = manifests
             .Targets.SelectMany(target => target.CustomDomains)
-            .Select(domain => (domain.Host, domain.At))
+            .Select(domain => (domain.Host, domain.At));
+        var served = customDomains
             .Concat(routeHosts)
             .Where(declared => NonProductFolders.GetPurpose(declared.At.Path) is FolderPurpose.Product or FolderPurpose.Tool)
             .Select(declared => HostClassifier.Normalize(declared.Host).TrimStart('*', '.'))

@@ -24,13 +24,20 @@ internal sealed class ProjectHostResolver(TargetGraph graph, ProjectMatcher matc
     public string? Find(string host, AddressCaller caller, SourcePosition at)
     {
         // A data store client never calls a project, and the backend of a route must be declared.
-        if (
-            (caller.Technology is { } technology && ComponentClassifier.ClassifyByClientLibrary(technology) is not null)
-            || graph.FindComponent(caller.ComponentId)?.Kind == ComponentKind.Route
-            || HostClassifier.Classify(host, HostClassifierOptions.Empty).Class
-                is not (HostClass.SingleLabel or HostClass.KubernetesService)
-            || matcher.FindByName(host.Split('.')[0], at.Path) is not { } project
-        )
+        var isStoreClient =
+            caller.Technology is { } technology && ComponentClassifier.ClassifyByClientLibrary(technology) is not null;
+        if (isStoreClient || graph.FindComponent(caller.ComponentId)?.Kind == ComponentKind.Route)
+        {
+            return null;
+        }
+
+        var hostClass = HostClassifier.Classify(host, HostClassifierOptions.Empty).Class;
+        if (hostClass is not (HostClass.SingleLabel or HostClass.KubernetesService))
+        {
+            return null;
+        }
+
+        if (matcher.FindByName(host.Split('.')[0], at.Path) is not { } project)
         {
             return null;
         }

@@ -65,19 +65,16 @@ internal sealed class ProjectMatcher
             .SelectMany(w => w.Containers)
             .Where(c => c is { Build: not null, Image: not null })
             .ToLookup(c => ImageName.GetRepository(c.Image!), c => c.Build!, StringComparer.OrdinalIgnoreCase);
-        _byBuiltService = targets
-            .SelectMany(t => t.Workloads)
-            .SelectMany(
-                w => w.Containers,
-                (w, c) =>
-                    (
-                        Name: NameNormalizer.TrimServiceSuffixes(w.Name),
-                        Project: c.Build is null ? null : FindByBuild(c.Build)?.Project
-                    )
-            )
-            .Where(s => s.Project is not null)
-            .DistinctBy(s => (s.Name, s.Project!.Path))
-            .ToLookup(s => s.Name, s => s.Project!, StringComparer.Ordinal);
+        var builtServices =
+            from workload in targets.SelectMany(t => t.Workloads)
+            from container in workload.Containers
+            let name = NameNormalizer.TrimServiceSuffixes(workload.Name)
+            let project = container.Build is null ? null : FindByBuild(container.Build)?.Project
+            where project is not null
+            select (Name: name, Project: project);
+        _byBuiltService = builtServices
+            .DistinctBy(s => (s.Name, s.Project.Path))
+            .ToLookup(s => s.Name, s => s.Project, StringComparer.Ordinal);
     }
 
     public IEnumerable<CodeProject> DeployableProjects => _deployables;
@@ -85,13 +82,16 @@ internal sealed class ProjectMatcher
     /// <summary>
     /// Returns the project that runs in a container, matched by Dockerfile, image name or similar name, or null.
     /// </summary>
-    public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container) =>
-        MatchByImage(workload, container)
-        ?? (
-            workload.Cloud is not null && container.Build is null && workload.Containers[0] == container
-                ? MatchByResourceName(workload, container)
-                : null
-        );
+    public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container)
+    {
+        if (MatchByImage(workload, container) is { } match)
+        {
+            return match;
+        }
+
+        var isMainCloudContainer = workload.Cloud is not null && container.Build is null && workload.Containers[0] == container;
+        return isMainCloudContainer ? MatchByResourceName(workload, container) : null;
+    }
 
     /// <summary>
     /// Matches a project to a cloud resource that a pipeline deploys to. The resource name usually contains the project name.
@@ -104,26 +104,18 @@ internal sealed class ProjectMatcher
             return null;
         }
 
-        var (words, file) = (workload.Name.Split('-', '_', '.', '/').Take(MaxResourceNameWords).ToArray(), workload.At.At.Path);
-        var parts = Enumerable
-            .Range(1, words.Length)
-            .Reverse()
-            .SelectMany(length =>
-                Enumerable
-                    .Range(0, words.Length - length + 1)
-                    .Reverse()
-                    .Select(start => string.Concat(words[start..(start + length)]))
-            );
+        var file = workload.At.At.Path;
+        var parts = GetNameParts(workload.Name);
         var project = parts
             .Prepend(workload.Id.Split('.', '/')[^1])
             .Select(part => FindByName(part, file) ?? FindByTrimmedName(part, file))
-            .FirstOrDefault(p => p is not null)
-            ?? (
-                _soleCloudWorkloads.Contains(workload.At)
-                && _deployables.Where(p => p.Kind == ProjectKind.Web).ToList() is [var only]
-                    ? only
-                    : null
-            );
+            .FirstOrDefault(p => p is not null);
+        if (project is null && _soleCloudWorkloads.Contains(workload.At))
+        {
+            var webProjects = _deployables.Where(p => p.Kind == ProjectKind.Web).ToList();
+            project = webProjects is [var only] ? only : null;
+        }
+
         if (project is null)
         {
             return null;
@@ -137,6 +129,19 @@ internal sealed class ProjectMatcher
             container,
             [workload.At with { How = isCertain ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred }]
         );
+    }
+
+    /// <summary>Returns each run of consecutive words in a resource name, from longest to shortest and from right to left.</summary>
+    private static IEnumerable<string> GetNameParts(string resourceName)
+    {
+        var words = resourceName.Split('-', '_', '.', '/').Take(MaxResourceNameWords).ToArray();
+        for (var length = words.Length; length > 0; length--)
+        {
+            for (var start = words.Length - length; start >= 0; start--)
+            {
+                yield return string.Concat(words[start..(start + length)]);
+            }
+        }
     }
 
     private DeployedProject? MatchByImage(WorkloadDeclaration workload, ContainerDeclaration container)
@@ -234,13 +239,12 @@ internal sealed class ProjectMatcher
     /// <summary>
     /// Returns the project that another target builds for a service of the same name, if the image contains that name.
     /// </summary>
-    private CodeProject? FindByBuildInOtherTarget(WorkloadDeclaration workload, ContainerDeclaration container, string file) =>
-        NameNormalizer.TrimServiceSuffixes(workload.Name) is var name
-        && NameNormalizer
-            .Normalize(ImageName.GetDistinctiveName(container.Image ?? name))
-            .Contains(name, StringComparison.Ordinal)
-            ? FindNearest(_byBuiltService[name], file)
-            : null;
+    private CodeProject? FindByBuildInOtherTarget(WorkloadDeclaration workload, ContainerDeclaration container, string file)
+    {
+        var name = NameNormalizer.TrimServiceSuffixes(workload.Name);
+        var imageName = NameNormalizer.Normalize(ImageName.GetDistinctiveName(container.Image ?? name));
+        return imageName.Contains(name, StringComparison.Ordinal) ? FindNearest(_byBuiltService[name], file) : null;
+    }
 
     private CodeProject? FindByTrimmedName(string name, string manifest) =>
         NameNormalizer.TrimServiceSuffixes(name) is { Length: > 0 } core ? FindNearest(_byTrimmedName[core], manifest) : null;

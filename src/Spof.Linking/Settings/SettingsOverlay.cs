@@ -151,17 +151,16 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     private void AddLinkedExternalHosts(TargetGraph graph)
     {
         const string Host = "host:";
-        foreach (
-            var link in settings.Links.Where(l =>
-                l.Strength is not null
-                && l.To.StartsWith(Host, StringComparison.Ordinal)
-                && l.To.Length > Host.Length
-                && !IdPattern.IsPattern(l.To)
-                && ResolveComponentIds(graph, l.At, l.From).Any()
-            )
-        )
+        foreach (var link in settings.Links)
         {
-            ExternalHosts.GetOrAddUserDeclared(graph, link.To[Host.Length..], CreateLinkEvidence(link));
+            var namesOneHost =
+                link.To.StartsWith(Host, StringComparison.Ordinal)
+                && link.To.Length > Host.Length
+                && !IdPattern.IsPattern(link.To);
+            if (link.Strength is not null && namesOneHost && ResolveComponentIds(graph, link.At, link.From).Any())
+            {
+                ExternalHosts.GetOrAddUserDeclared(graph, link.To[Host.Length..], CreateLinkEvidence(link));
+            }
         }
     }
 

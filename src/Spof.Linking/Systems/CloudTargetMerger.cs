@@ -42,15 +42,7 @@ internal static class CloudTargetMerger
     /// </summary>
     private static bool IsUsingCloudTarget(TargetDeclaration user, TargetDeclaration cloud)
     {
-        if (
-            user.IsCloud
-                ? user.Kind == cloud.Kind
-                    && GetPurpose(user) == FolderPurpose.Product
-                    && HasContainers(user)
-                    && !HasContainers(cloud)
-                    && HasUnresolvedAddresses(user)
-                : user.Kind == TargetKind.Kubernetes && (cloud.Workloads.Any(IsCluster) || !HasContainers(cloud))
-        )
+        if (IsAssumedToUse(user, cloud))
         {
             return true;
         }
@@ -59,12 +51,26 @@ internal static class CloudTargetMerger
             .Names.SelectMany(n => n.OtherNames)
             .Where(name => name.Contains('.'))
             .ToLookup(name => name.Split('.')[0], StringComparer.OrdinalIgnoreCase);
-        return GetEnvironmentVariables(user)
-            .SelectMany(s => s.Endpoints)
-            .Any(e =>
-                names[e.Host.Split('.')[0]]
-                    .Any(name => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(name, e.Host))
-            );
+        var hosts = GetEnvironmentVariables(user).SelectMany(s => s.Endpoints).Select(e => e.Host);
+        return hosts.Any(IsCloudName);
+
+        bool IsCloudName(string host) =>
+            names[host.Split('.')[0]].Any(name => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(name, host));
+    }
+
+    private static bool IsAssumedToUse(TargetDeclaration user, TargetDeclaration cloud)
+    {
+        if (!user.IsCloud)
+        {
+            return user.Kind == TargetKind.Kubernetes && (cloud.Workloads.Any(IsCluster) || !HasContainers(cloud));
+        }
+
+        if (user.Kind != cloud.Kind || GetPurpose(user) != FolderPurpose.Product)
+        {
+            return false;
+        }
+
+        return HasContainers(user) && !HasContainers(cloud) && HasUnresolvedAddresses(user);
     }
 
     private static bool HasUnresolvedAddresses(TargetDeclaration target) =>
@@ -78,19 +84,7 @@ internal static class CloudTargetMerger
         var clusters = cloud.Workloads.Where(IsCluster).ToList();
         return user with
         {
-            Workloads =
-            [
-                .. user.Workloads.Select(w =>
-                    w.Cloud is null && user.Kind == TargetKind.Kubernetes && clusters.Count > 0
-                        ? w with
-                        {
-                            MachineGroupIds = w.MachineGroupIds.AddRange(clusters.Select(c => c.Id)),
-                            EgressGatewayIds = w.EgressGatewayIds.AddRange(clusters.SelectMany(c => c.EgressGatewayIds)),
-                        }
-                        : w
-                ),
-                .. cloud.Workloads,
-            ],
+            Workloads = [.. user.Workloads.Select(PlaceOnClusters), .. cloud.Workloads],
             Names = [.. user.Names, .. cloud.Names],
             Routes = [.. user.Routes, .. cloud.Routes],
             CustomDomains = [.. user.CustomDomains, .. cloud.CustomDomains],
@@ -98,5 +92,19 @@ internal static class CloudTargetMerger
             AllowedTraffic = [.. user.AllowedTraffic, .. cloud.AllowedTraffic],
             Unknowns = [.. user.Unknowns, .. cloud.Unknowns],
         };
+
+        WorkloadDeclaration PlaceOnClusters(WorkloadDeclaration workload)
+        {
+            if (workload.Cloud is not null || user.Kind != TargetKind.Kubernetes || clusters.Count == 0)
+            {
+                return workload;
+            }
+
+            return workload with
+            {
+                MachineGroupIds = workload.MachineGroupIds.AddRange(clusters.Select(c => c.Id)),
+                EgressGatewayIds = workload.EgressGatewayIds.AddRange(clusters.SelectMany(c => c.EgressGatewayIds)),
+            };
+        }
     }
 }

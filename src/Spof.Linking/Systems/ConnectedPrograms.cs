@@ -73,10 +73,19 @@ internal static class ConnectedPrograms
         static string GetProgramId(string id) => id.Split('#')[0];
     }
 
-    private static string GetSystemName(CodeProject[] programs) =>
-        programs.Length > 1
-        && programs.SelectMany(p => p.Solutions).CountBy(s => s).OrderByDescending(s => s.Value).FirstOrDefault().Key
-            is { } solution
-            ? Path.GetFileNameWithoutExtension(solution)
-            : programs[0].AssemblyName;
+    private static string GetSystemName(CodeProject[] programs)
+    {
+        if (programs.Length <= 1)
+        {
+            return programs[0].AssemblyName;
+        }
+
+        var mostCommonSolution = programs
+            .SelectMany(p => p.Solutions)
+            .CountBy(s => s)
+            .OrderByDescending(s => s.Value)
+            .FirstOrDefault()
+            .Key;
+        return mostCommonSolution is null ? programs[0].AssemblyName : Path.GetFileNameWithoutExtension(mostCommonSolution);
+    }
 }

@@ -46,25 +46,18 @@ internal sealed class DeploymentCandidate
         var locationPurpose = GetPurposeFromLocation();
 
         // Production deployment files are often stored among the build scripts.
-        Purpose =
-            locationPurpose == FolderPurpose.Tool && (HasProductionProjects || (!IsLocal && HasCustomServices))
-                ? FolderPurpose.Product
-                : locationPurpose;
+        var isProductionTool =
+            locationPurpose == FolderPurpose.Tool && (HasProductionProjects || (!IsLocal && HasCustomServices));
+        Purpose = isProductionTool ? FolderPurpose.Product : locationPurpose;
 
         // An AppHost that names a publisher ranks ahead of a Compose project. Any other AppHost ranks behind it.
-        _rank = (
-            Purpose,
-            !HasCustomServices,
-            IsLocal,
-            target switch
-            {
-                { Kind: not TargetKind.Aspire } => 0,
-                { Platform: null } => 1,
-                _ => -1,
-            },
-            distance,
-            variant.Length > 0
-        );
+        var formatRank = target switch
+        {
+            { Kind: not TargetKind.Aspire } => 0,
+            { Platform: null } => 1,
+            _ => -1,
+        };
+        _rank = (Purpose, !HasCustomServices, IsLocal, formatRank, distance, variant.Length > 0);
 
         _isTaggedForOtherEnvironment =
             distance >= 0
@@ -110,14 +103,12 @@ internal sealed class DeploymentCandidate
 
     /// <summary>True if the target runs only operations tools.</summary>
     public bool HasOnlyOperationsTools =>
-        Target.Workloads.All(w =>
-            !w.Containers.IsEmpty
-            && w.Containers.All(c =>
-                c.Image is { } image
-                && ProductImages.FindProductByImage(image) is (ComponentKind.Workload, var technology)
-                && ComponentClassifier.IsOperationsTool(technology)
-            )
-        );
+        Target.Workloads.All(w => !w.Containers.IsEmpty && w.Containers.All(RunsOperationsTool));
+
+    private static bool RunsOperationsTool(ContainerDeclaration container) =>
+        container.Image is { } image
+        && ProductImages.FindProductByImage(image) is (ComponentKind.Workload, var technology)
+        && ComponentClassifier.IsOperationsTool(technology);
 
     public bool HasProductionProjects => Projects.Any(p => NonProductFolders.GetPurpose(p.Path) == FolderPurpose.Product);
 
@@ -182,9 +173,18 @@ internal sealed class DeploymentCandidate
     /// </summary>
     public string? FindUnreadProductionFormat(IEnumerable<Gap> gaps)
     {
-        var formats =
-            IsLocal && HasProductionProjects && _rank.Distance >= 0 ? gaps.Select(g => g.Deploys).OfType<string>().ToArray() : [];
-        return Array.Find(formats, f => f == "Helm") ?? (formats.Length > 0 && IsInDevelopment ? formats[0] : null);
+        if (!IsLocal || !HasProductionProjects || _rank.Distance < 0)
+        {
+            return null;
+        }
+
+        var formats = gaps.Select(g => g.Deploys).OfType<string>().ToArray();
+        if (formats.Contains("Helm"))
+        {
+            return "Helm";
+        }
+
+        return formats.Length > 0 && IsInDevelopment ? formats[0] : null;
     }
 
     private bool IsInDevelopment =>
@@ -211,11 +211,18 @@ internal sealed class DeploymentCandidate
         && cloud._instances.IsSubsetOf(_instances)
         && cloud.Target.Workloads.All(w => w.Cloud?.AzdServiceName is null);
 
-    private bool HasMostServicesOf(DeploymentCandidate other) =>
-        _baseTargetId == other._baseTargetId
-            ? other._serviceNames.Count(_serviceNames.Contains) * 2 >= other._serviceNames.Count
-                && Target.Workloads.IntersectBy(other.Target.Workloads.Select(w => w.Name), w => w.Name).Any()
-            : other.Projects.IntersectBy(Projects.Select(p => p.Path), p => p.Path).Count() * 2 > other.Projects.Length;
+    private bool HasMostServicesOf(DeploymentCandidate other)
+    {
+        if (_baseTargetId != other._baseTargetId)
+        {
+            var sharedProjectCount = other.Projects.IntersectBy(Projects.Select(p => p.Path), p => p.Path).Count();
+            return sharedProjectCount * 2 > other.Projects.Length;
+        }
+
+        var sharedServiceCount = other._serviceNames.Count(_serviceNames.Contains);
+        return sharedServiceCount * 2 >= other._serviceNames.Count
+            && Target.Workloads.IntersectBy(other.Target.Workloads.Select(w => w.Name), w => w.Name).Any();
+    }
 
     private static bool IsOffTheShelf(string? image) => image is not null && ProductImages.FindProductByImage(image) is not null;
 }

@@ -91,18 +91,20 @@ internal sealed class TargetSelection
     /// <summary>Downgrades a gap in a test or sample to a note, because it does not affect the analyzed system.</summary>
     public Gap DowngradeIfOutOfScope(Gap gap)
     {
+        if (gap.Kind == GapKind.Note)
+        {
+            return gap;
+        }
+
         var path = gap.At.Path + "/";
-        return
-            gap.Kind != GapKind.Note
-            && NonProductFolders.GetPurpose(path) is not FolderPurpose.Tool and var purpose
-            && purpose > _purpose
-            && !_analyzedFolders.Contains(NonProductFolders.GetOutermostFolder(path))
-            ? gap with
-            {
-                Kind = GapKind.Note,
-                Deploys = null,
-            }
-            : gap;
+        var purpose = NonProductFolders.GetPurpose(path);
+        if (purpose == FolderPurpose.Tool || purpose <= _purpose)
+        {
+            return gap;
+        }
+
+        var isAnalyzed = _analyzedFolders.Contains(NonProductFolders.GetOutermostFolder(path));
+        return isAnalyzed ? gap : gap with { Kind = GapKind.Note, Deploys = null };
     }
 
     /// <summary>

@@ -29,12 +29,11 @@ internal static class VariantComparison
             .SelectMany(t => t.Workloads)
             .Where(w => !isAspire || w is { Instances.IsExact: true, Cloud: null });
         return from workload in variant.Workloads
-            join other in originals
-                on EnvironmentNames.RemoveEnvironmentWords(workload.Name) equals EnvironmentNames.RemoveEnvironmentWords(
-                    other.Name
-                )
+            join other in originals on GetMatchKey(workload) equals GetMatchKey(other)
             where (workload.Instances.Min, workload.Instances.Max) != (other.Instances.Min, other.Instances.Max)
             orderby workload.Instances.Min == 1 || other.Instances.Min == 1 descending
             select new VariantDifference(other.Name, workload.Instances, other.Instances);
+
+        static string GetMatchKey(WorkloadDeclaration workload) => EnvironmentNames.RemoveEnvironmentWords(workload.Name);
     }
 }

@@ -87,9 +87,12 @@ internal sealed partial class AppHost
                 new StringReader(project?.Text ?? ""),
                 InfrastructureProjectDetector.SafeXmlReaderSettings
             );
-            return project is not null && IsProject(project.Path) && project.Text.Contains(name, StringComparison.Ordinal)
-                ? XElement.Load(reader).Descendants().Where(e => e.Name.LocalName == name)
-                : [];
+            if (project is null || !IsProject(project.Path) || !project.Text.Contains(name, StringComparison.Ordinal))
+            {
+                return [];
+            }
+
+            return XElement.Load(reader).Descendants().Where(e => e.Name.LocalName == name);
         }
         catch (XmlException)
         {
@@ -101,15 +104,22 @@ internal sealed partial class AppHost
         item.Attribute(name)?.Value ?? item.Element(item.Name.Namespace + name)?.Value;
 
     private static IEnumerable<(string Path, string TypeName, bool IsLibrary)> GetProjectReferences(ManifestFile? project) =>
-        from item in GetElements(project, "ProjectReference")
-        let include = (GetItemMetadata(item, "Include") ?? "").Replace('\\', '/')
-        let path = RepositoryPath.Resolve(project!.Folder, include)
-            ?? string.Join('/', include.Split('/').Skip(RepositoryPath.GetAncestorFolders(project.Path).Count() - 1))
-        select (
-            path,
-            GetItemMetadata(item, "AspireProjectMetadataTypeName") ?? GetMetadataTypeName(path),
-            "false".Equals(GetItemMetadata(item, "IsAspireProjectResource"), StringComparison.OrdinalIgnoreCase)
-        );
+        GetElements(project, "ProjectReference").Select(item => ReadProjectReference(item, project!));
+
+    private static (string Path, string TypeName, bool IsLibrary) ReadProjectReference(XElement item, ManifestFile project)
+    {
+        var include = (GetItemMetadata(item, "Include") ?? "").Replace('\\', '/');
+        var path = RepositoryPath.Resolve(project.Folder, include);
+        if (path is null)
+        {
+            var projectDepth = RepositoryPath.GetAncestorFolders(project.Path).Count() - 1;
+            path = string.Join('/', include.Split('/').Skip(projectDepth));
+        }
+
+        var typeName = GetItemMetadata(item, "AspireProjectMetadataTypeName") ?? GetMetadataTypeName(path);
+        var isLibrary = "false".Equals(GetItemMetadata(item, "IsAspireProjectResource"), StringComparison.OrdinalIgnoreCase);
+        return (path, typeName, isLibrary);
+    }
 
     [GeneratedRegex(@"\W")]
     private static partial Regex GetNonIdentifierCharacterRegex();

@@ -122,17 +122,28 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
             _resourceBeingConfigured?.UnknownReason = $"the effect of '{helper.SimpleName}' on it is unknown";
         }
 
-        if (
-            GetModelChangingApiRegex().IsMatch(call.Name)
-            || call.ArgumentValues.Any(value =>
-                value.Data is AppModel
-                || (value.Data is InterpretedFunction function && GetModelChangingApiRegex().IsMatch(function.Syntax.ToString()))
-            )
-            || (receiver.Data is AppModel && call.Name.StartsWith("Add", StringComparison.Ordinal))
-        )
+        if (MayChangeModel(receiver, call))
         {
             Evaluation.AddGap(call.At, $"the effect of '{call.Name}' on the app model is unknown", deploys: true);
         }
+    }
+
+    private static bool MayChangeModel(Value receiver, InterpretedCall call)
+    {
+        if (GetModelChangingApiRegex().IsMatch(call.Name))
+        {
+            return true;
+        }
+
+        if (call.ArgumentValues.Any(value => value.Data is AppModel || IsModelChangingFunction(value)))
+        {
+            return true;
+        }
+
+        return receiver.Data is AppModel && call.Name.StartsWith("Add", StringComparison.Ordinal);
+
+        static bool IsModelChangingFunction(Value value) =>
+            value.Data is InterpretedFunction function && GetModelChangingApiRegex().IsMatch(function.Syntax.ToString());
     }
 
     public override Value? Invoke(InterpretedCall call) =>
@@ -312,12 +323,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     private Value ReadParameterValue(AppResource resource, InterpretedCall call)
     {
         var argument = call[1, "value"].Data is InterpretedFunction ? Program.CallFunction(call[1]) : call[1, "value"];
-        var isSecret = call
-            .Arguments.Index()
-            .Any(a =>
-                a.Item.Value.Data is true
-                && (a.Item.Name == "secret" || (a.Item.Name is null && (a.Index != 2 || call.Name != "AddParameter")))
-            );
+        var isSecret = call.Arguments.Index().Any(a => a.Item.Value.Data is true && IsSecretFlag(a.Item.Name, a.Index));
         if (isSecret)
         {
             return Program.CreateUnknown($"the parameter '{resource.Name}' is secret");
@@ -326,6 +332,16 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
         return call.Name == "AddParameter" && argument.Data is string
             ? argument
             : Configuration.GetValue(argument.Data as string ?? "Parameters:" + resource.Name);
+
+        bool IsSecretFlag(string? argumentName, int position)
+        {
+            if (argumentName is not null)
+            {
+                return argumentName == "secret";
+            }
+
+            return position != 2 || call.Name != "AddParameter";
+        }
     }
 
     /// <summary>Assigns a shared storage account to an Azure Functions project that has no host storage.</summary>

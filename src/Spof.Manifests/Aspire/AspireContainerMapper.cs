@@ -142,24 +142,16 @@ internal sealed class AspireContainerMapper
                 reading
             )
             : null;
-        var modelRoutes =
-            from route in _resource.Routes
-            let data = AzureProvisioning
-                .ToData(route, _model.Program)
-                .Copy(scalar => scalar.Data is string ? ResolveText(scalar) : scalar)
-            let section = Value.CreateMap(("Routes", Value.CreateMap((_resource.Name, data))), ("Clusters", data))
-            select yarp.Parse(
-                new("", GoFormatter.ToJson(Value.CreateMap(("ReverseProxy", section))), route.At!, view.Scope, view.WorkloadId)
-                {
-                    GetEnvironmentVariable = view.FindVariable,
-                }
-            );
         List<ProxyRoutes> found =
         [
-            .. modelRoutes,
+            .. _resource.Routes.Select(route => ParseModelRoute(route, yarp, view)),
             .. new ContainerProxyReader(ManifestFormats.ProxyParsers, reading.AddInput).Read(view, neighbors),
-            .. new[] { projectRoutes }.OfType<ProxyRoutes>(),
         ];
+        if (projectRoutes is not null)
+        {
+            found.Add(projectRoutes);
+        }
+
         var lacksFile = _resource.Mounts.Exists(mount =>
             mount.IsBind
             && ProxyConfigurationPath.IsConfigurationPath(mount.Target.Text ?? "")
@@ -176,19 +168,25 @@ internal sealed class AspireContainerMapper
             return found;
         }
 
-        return
-        [
-            ProxyRoutes.None with
-            {
-                Unknowns =
-                [
-                    new($"routes of {view.WorkloadId}", $"the configuration of {proxy} is not in the scanned files", _resource.At)
-                    {
-                        UnresolvedCallerId = view.WorkloadId,
-                    },
-                ],
-            },
-        ];
+        var reason = $"the configuration of {proxy} is not in the scanned files";
+        var unknown = new UnknownFact($"routes of {view.WorkloadId}", reason, _resource.At)
+        {
+            UnresolvedCallerId = view.WorkloadId,
+        };
+        return [ProxyRoutes.None with { Unknowns = [unknown] }];
+    }
+
+    /// <summary>Converts a route of the app model to YARP configuration and parses it.</summary>
+    private ProxyRoutes ParseModelRoute(Value route, YarpConfigParser yarp, ContainerView view)
+    {
+        var data = AzureProvisioning
+            .ToData(route, _model.Program)
+            .Copy(scalar => scalar.Data is string ? ResolveText(scalar) : scalar);
+        var section = Value.CreateMap(("Routes", Value.CreateMap((_resource.Name, data))), ("Clusters", data));
+        var json = GoFormatter.ToJson(Value.CreateMap(("ReverseProxy", section)));
+        return yarp.Parse(
+            new(FileName: "", json, route.At!, view.Scope, view.WorkloadId) { GetEnvironmentVariable = view.FindVariable }
+        );
     }
 
     /// <summary>Creates the setting for a variable. A partly unknown value is kept if it contains a known host.</summary>

@@ -139,36 +139,49 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
         List<(PublishedResource Published, WorkloadDeclaration Workload)> parts,
         ImmutableArray<RouteDeclaration> routes,
         List<ExposureDeclaration> publishedExposures
-    ) =>
-        from part in parts
-        let isPublic = part.Published.Resource.IsPublic
-        where !isPublic.IsNull && !publishedExposures.Exists(e => e.TargetId == part.Workload.Id || part.Workload.Cloud is null)
-        from id in routes
-            .Where(route => route.ProxyWorkloadId == part.Workload.Id)
-            .Select(route => route.Id)
-            .DefaultIfEmpty(part.Workload.Id)
-        select new ExposureDeclaration(
-            id,
-            ExposureKind.PublishedPort,
-            id,
-            null,
-            part.Published.Resource.ToEvidence(isPublic.At, "external endpoint")
-        );
+    )
+    {
+        foreach (var (published, workload) in parts)
+        {
+            var isPublic = published.Resource.IsPublic;
+            if (isPublic.IsNull || publishedExposures.Exists(e => e.TargetId == workload.Id || workload.Cloud is null))
+            {
+                continue;
+            }
+
+            var routeIds = routes.Where(route => route.ProxyWorkloadId == workload.Id).Select(route => route.Id);
+            foreach (var id in routeIds.DefaultIfEmpty(workload.Id))
+            {
+                var evidence = published.Resource.ToEvidence(isPublic.At, "external endpoint");
+                yield return new ExposureDeclaration(id, ExposureKind.PublishedPort, TargetId: id, Port: null, evidence);
+            }
+        }
+    }
 
     /// <summary>
     /// Returns true if the AppHost may be used for deployment. External endpoints and replicas suggest that it is, and code that
     /// could not be interpreted may hide either.
     /// </summary>
-    private bool MayBePublished() =>
-        model.IsPublishAware
-        || _environments.Count > 0
-        || _azd is not null
-        || model.Resources.Exists(r => !r.IsPublic.IsNull || !r.Replicas.IsNull)
-        || model.Evaluation.Gaps.Any(gap => gap.Kind != GapKind.Note)
-        || reading
+    private bool MayBePublished()
+    {
+        if (model.IsPublishAware || _environments.Count > 0 || _azd is not null)
+        {
+            return true;
+        }
+
+        if (
+            model.Resources.Exists(r => !r.IsPublic.IsNull || !r.Replicas.IsNull)
+            || model.Evaluation.Gaps.Any(gap => gap.Kind != GapKind.Note)
+        )
+        {
+            return true;
+        }
+
+        var hasAspirateFile = reading
             .Files.GetPathsInFolder(model.Host.Folder)
-            .Any(path => RepositoryPath.GetFileName(path).StartsWith("aspirate", StringComparison.Ordinal))
-        || Kubernetes.Deployments.DeploymentScript.FindContaining(reading.Files, PublishingCommands).Any();
+            .Any(path => RepositoryPath.GetFileName(path).StartsWith("aspirate", StringComparison.Ordinal));
+        return hasAspirateFile || Kubernetes.Deployments.DeploymentScript.FindContaining(reading.Files, PublishingCommands).Any();
+    }
 
     /// <summary>Returns the hosts that the given settings and the Dapr components reference.</summary>
     private HashSet<string?> GetReferencedHosts(IEnumerable<Setting> settings) =>
@@ -186,13 +199,18 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
     /// Returns true if a resource belongs in the target. A resource that is deployed elsewhere, or an Azure SQL server that has
     /// databases, is included only if a setting references it.
     /// </summary>
-    private bool ShouldInclude(PublishedResource published, HashSet<string?> referencedHosts) =>
-        referencedHosts.Contains(published.Resource.Host)
-        || published.IsDroppedByPublisher
-        || (
-            (published.NotDeployedReason is null || published.NotDeployedReason == published.Resource.UnknownReason)
-            && !model.Resources.Exists(other => other.Parent == published.Resource && other.Server == other)
-        );
+    private bool ShouldInclude(PublishedResource published, HashSet<string?> referencedHosts)
+    {
+        if (referencedHosts.Contains(published.Resource.Host) || published.IsDroppedByPublisher)
+        {
+            return true;
+        }
+
+        var isDeployedElsewhere =
+            published.NotDeployedReason is not null && published.NotDeployedReason != published.Resource.UnknownReason;
+        return !isDeployedElsewhere
+            && !model.Resources.Exists(other => other.Parent == published.Resource && other.Server == other);
+    }
 
     /// <summary>Returns true if a workload has instances. Otherwise, reports a gap and returns false.</summary>
     private bool CheckHasInstances(WorkloadDeclaration workload)

@@ -19,20 +19,24 @@ internal sealed partial class PublishedFiles
     public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructure, ManifestScanContext reading)
     {
         var templates = resources.Where(r => r.Kind == ResourceKind.External).ToLookup(r => r.Path);
-        var found = (
-            from target in reading.Targets
-            where resources.Count > 0 && target is { IsVariant: false, OtherEnvironment: null, Kind: not TargetKind.Aspire }
-            let pairs = target
+        var found = new List<(TargetDeclaration Target, List<(WorkloadDeclaration Workload, AppResource? Resource)> Pairs)>();
+        foreach (var target in reading.Targets)
+        {
+            if (resources.Count == 0 || target is not { IsVariant: false, OtherEnvironment: null, Kind: not TargetKind.Aspire })
+            {
+                continue;
+            }
+
+            var pairs = target
                 .Workloads.Select(w => (Workload: w, Resource: FindMatchingResource(w, target)))
                 .Where(pair => pair.Resource is not null)
                 .DistinctBy(pair => pair.Resource)
-                .ToList()
-            where
-                target.RenderedFrom.Any(path =>
-                    templates.Contains(path) || RepositoryPath.GetAncestorFolders(path).Contains(infrastructure)
-                ) || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files))
-            select (Target: target, Pairs: pairs)
-        ).ToList();
+                .ToList();
+            if (target.RenderedFrom.Any(IsDeployedByAppHost) || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files)))
+            {
+                found.Add((target, pairs));
+            }
+        }
 
         // If several targets deploy the same resource, they are independent deployments.
         var copies = found.SelectMany(one => one.Pairs).ToLookup(pair => pair.Resource);
@@ -43,6 +47,8 @@ internal sealed partial class PublishedFiles
             Targets.Add(target);
         }
 
+        bool IsDeployedByAppHost(string path) =>
+            templates.Contains(path) || RepositoryPath.GetAncestorFolders(path).Contains(infrastructure);
         AppResource? FindMatchingResource(WorkloadDeclaration workload, TargetDeclaration target)
         {
             var path = workload.At.At.Path;
@@ -53,15 +59,12 @@ internal sealed partial class PublishedFiles
                 workload.Id.Split('/', '.')[^1],
                 isOnlyWorkloadInFile ? RepositoryPath.GetFileName(path).Split('.')[0] : "",
             ];
-            return templates[isOnlyWorkloadInFile ? path : ""]
-                .Concat(
-                    names
-                        .Select(NormalizeName)
-                        .SelectMany(name =>
-                            resources.Where(r => r.IsProgram != workload.Containers.IsEmpty && NormalizeName(r.Name) == name)
-                        )
-                )
-                .FirstOrDefault();
+            var matchesByName = names
+                .Select(NormalizeName)
+                .SelectMany(name =>
+                    resources.Where(r => r.IsProgram != workload.Containers.IsEmpty && NormalizeName(r.Name) == name)
+                );
+            return templates[isOnlyWorkloadInFile ? path : ""].Concat(matchesByName).FirstOrDefault();
         }
     }
 

@@ -158,30 +158,17 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         WorkloadDeclaration? publishedWorkload
     )
     {
-        var workload = publishedWorkload
-            ?? MarkUnknownIfUncertain(cloudWorkload is null ? CreatePlatformWorkload() : AdaptCloudWorkload(cloudWorkload)) with
-            {
-                Scope = scope,
-                At = resource.ToEvidence(),
-            };
+        var workload = publishedWorkload;
+        if (workload is null)
+        {
+            var derived = cloudWorkload is null ? CreatePlatformWorkload() : AdaptCloudWorkload(cloudWorkload);
+            workload = MarkUnknownIfUncertain(derived) with { Scope = scope, At = resource.ToEvidence() };
+        }
+
         var container = Container.CreateDeclaration(publisher.SupportsProbes);
         if (publishedWorkload?.Containers is [var publishedContainer, ..])
         {
-            var isKnown = publishedContainer.Environment.ToLookup(s =>
-                s.UnknownReason is null && s.Endpoints.Any(e => !e.Host.AsSpan().ContainsAny("${"))
-            );
-            container = container with
-            {
-                Probes = publishedContainer.Probes,
-                Resources = publishedContainer.Resources,
-                Environment =
-                [
-                    .. isKnown[true]
-                        .Concat(container.Environment)
-                        .Concat(isKnown[false].Where(s => s.NonSecretValue is not null))
-                        .DistinctBy(s => s.Key),
-                ],
-            };
+            container = MergePublishedContainer(container, publishedContainer);
         }
 
         var isAwaitedToComplete = model.Resources.Exists(other =>
@@ -189,17 +176,34 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         );
         var role = isAwaitedToComplete ? WorkloadRole.Job : resource.Role;
         var deployerName = publishedWorkload is null ? publisher.Name : "the published file";
-        var skipComparison =
-            (publisher.Platform is null && publishedWorkload is null) || (NotDeployedReason is not null && !IsDroppedByPublisher);
-        var differences = skipComparison ? [] : FindDifferencesFromModel(workload, container, deployerName);
+        var isMeantToBeDeployed = NotDeployedReason is null || IsDroppedByPublisher;
+        var hasDeployer = publisher.Platform is not null || publishedWorkload is not null;
+        var differences = hasDeployer && isMeantToBeDeployed ? FindDifferencesFromModel(workload, container, deployerName) : [];
         return workload with
         {
             Name = resource.Name,
             Kind = StoreProduct?.Kind ?? workload.Kind,
             Technology = StoreProduct?.Technology ?? workload.Technology,
-            Containers = resource.IsProgram && (NotDeployedReason is null || IsDroppedByPublisher) ? [container] : [],
+            Containers = resource.IsProgram && isMeantToBeDeployed ? [container] : [],
             Role = role,
             FailedChecks = [.. workload.FailedChecks, .. differences],
+        };
+    }
+
+    /// <summary>Applies the published container. Its variables take precedence only if they hold a known address.</summary>
+    private static ContainerDeclaration MergePublishedContainer(ContainerDeclaration container, ContainerDeclaration published)
+    {
+        var isKnown = published.Environment.ToLookup(s =>
+            s.UnknownReason is null && s.Endpoints.Any(e => !e.Host.AsSpan().ContainsAny("${"))
+        );
+        var variables = isKnown[true]
+            .Concat(container.Environment)
+            .Concat(isKnown[false].Where(s => s.NonSecretValue is not null));
+        return container with
+        {
+            Probes = published.Probes,
+            Resources = published.Resources,
+            Environment = [.. variables.DistinctBy(s => s.Key)],
         };
     }
 
@@ -328,8 +332,11 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     {
         if (StoreProduct is not null)
         {
+            var managedOption = resource.Integration.ManagedServiceMethod is { } managed
+                ? $"'{managed}' with 'RunAsContainer' and high availability, or "
+                : "";
             return new(
-                $"Publish it as a service with a standby: {(resource.Integration.ManagedServiceMethod is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for an external server.",
+                $"Publish it as a service with a standby: {managedOption}'AddConnectionString' in publish mode for an external server.",
                 "Aspire deploys a data store as one container. A second container would not replicate its data."
             );
         }
@@ -346,9 +353,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             };
         }
 
-        return resource.Kind == ResourceKind.Project && publisher.SupportsReplicas && ExplicitReplicas.IsNull
-            ? new("Add 'WithReplicas(2)' in the AppHost.")
-            : publisher.AddReplicaRemedy;
+        if (resource.Kind == ResourceKind.Project && publisher.SupportsReplicas && ExplicitReplicas.IsNull)
+        {
+            return new("Add 'WithReplicas(2)' in the AppHost.");
+        }
+
+        return publisher.AddReplicaRemedy;
     }
 
     private IEnumerable<ConceptCheck> FindDifferencesFromModel(
@@ -362,7 +372,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             yield return CreateDifferenceCheck(
                 LostInPublishingRuleId,
                 "resource",
-                null,
+                at: null,
                 $"is in the app model, but {deployerName} does not deploy it",
                 resource.HasImage
                     ? "Use a managed service for it, or another compute environment."
@@ -416,14 +426,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             );
         }
 
-        // A publisher callback or another container in the model may add the sidecar.
-        if (
-            publisher.IgnoresDaprSidecars
-            && !resource.Sidecar.IsNull
-            && deployed.Dapr is null
-            && PublisherSettings.IsEmptyPlaceholder
-            && !model.Resources.Exists(other => other.Image.Text?.Contains("daprd", StringComparison.Ordinal) == true)
-        )
+        if (publisher.IgnoresDaprSidecars && IsDaprSidecarMissing(deployed))
         {
             yield return CreateDifferenceCheck(
                 LostInPublishingRuleId,
@@ -436,17 +439,18 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             );
         }
 
-        if (
-            resource.Waits.FindAll(wait => publisher.WaitForCondition is null || wait.Until == StartCondition.Healthy)
-                is [var first, ..] lostWaits
-            && !deployed.DependsOn.Any(order => order.Condition == StartCondition.Healthy)
-        )
+        var lostWaits = resource.Waits.FindAll(wait =>
+            publisher.WaitForCondition is null || wait.Until == StartCondition.Healthy
+        );
+        if (lostWaits is [var first, ..] && !deployed.DependsOn.Any(order => order.Condition == StartCondition.Healthy))
         {
+            var awaitedNames = ListBriefly(lostWaits.Select(wait => wait.Other.Name));
+            var limitation = publisher.WaitForCondition is null ? "has no startup order" : "does not wait for health checks";
             yield return CreateDifferenceCheck(
                 LostStartupGuaranteeRuleId,
                 "start order",
                 first.At,
-                $"waits for {ListBriefly(lostWaits.Select(wait => wait.Other.Name))} in the app model, but {deployerName} {(publisher.WaitForCondition is null ? "has no startup order" : "does not wait for health checks")}",
+                $"waits for {awaitedNames} in the app model, but {deployerName} {limitation}",
                 "Retry at startup until its dependencies are available."
             );
         }
@@ -461,6 +465,18 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 "Add 'WithHttpProbe' for readiness and liveness."
             );
         }
+    }
+
+    private bool IsDaprSidecarMissing(WorkloadDeclaration deployed)
+    {
+        if (resource.Sidecar.IsNull || deployed.Dapr is not null)
+        {
+            return false;
+        }
+
+        // A publisher callback or another container in the model may add the sidecar.
+        return PublisherSettings.IsEmptyPlaceholder
+            && !model.Resources.Exists(other => other.Image.Text?.Contains("daprd", StringComparison.Ordinal) == true);
     }
 
     /// <summary>Quotes up to two names. A longer list is counted, so that a message stays short.</summary>

@@ -94,13 +94,16 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
     /// <summary>
     /// Adds a child resource. A child of a stack or workspace is an independent resource; any other child fails with its parent.
     /// </summary>
-    private Value AddChild() =>
-        new(
-            (resource.Kind == ResourceKind.Value || call.Name == "AddEFMigrations")
-            && HostingIntegrations.Find(call.Name) is not null
-                ? model.AddResource(call)
-                : model.AddResource(call[0, "name"], resource.Integration, call.At!, resource.Server)
-        );
+    private Value AddChild()
+    {
+        var mayBeIndependent = resource.Kind == ResourceKind.Value || call.Name == "AddEFMigrations";
+        if (mayBeIndependent && HostingIntegrations.Find(call.Name) is not null)
+        {
+            return new(model.AddResource(call));
+        }
+
+        return new(model.AddResource(call[0, "name"], resource.Integration, call.At!, resource.Server));
+    }
 
     private Value ApplyFluentCall()
     {

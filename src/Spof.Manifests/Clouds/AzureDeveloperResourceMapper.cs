@@ -133,17 +133,24 @@ internal sealed class AzureDeveloperResourceMapper(ValueMap resources, Evaluatio
 
     private Value CreateEnvironmentVariables(Value host)
     {
-        var fromDependencies =
-            from use in host["uses"].Items
-            let key = use.Text ?? ""
-            where resources.ContainsKey(key) && IsProvisioned(resources[key])
-            from pair in ParseKeyValuePairs(MappingsByType[GetResourceType(resources[key])].Variables)
-            let prefix = IsComputeHost(resources[key]) ? key.ToUpperInvariant() : ""
-            select Value.CreateMap(
-                ("name", prefix + pair[0]),
-                ("value", new(pair[1].Replace("*", GetDeployedName(key), StringComparison.Ordinal)) { At = use.At })
-            );
+        var fromDependencies = host["uses"].Items.SelectMany(CreateDependencyVariables);
         return Value.CreateList([.. fromDependencies, .. host["env"].Items.Select(CreateDeclaredVariable)]);
+    }
+
+    private IEnumerable<Value> CreateDependencyVariables(Value use)
+    {
+        var key = use.Text ?? "";
+        if (!resources.TryGetValue(key, out var resource) || !IsProvisioned(resource))
+        {
+            yield break;
+        }
+
+        foreach (var pair in ParseKeyValuePairs(MappingsByType[GetResourceType(resource)].Variables))
+        {
+            var prefix = IsComputeHost(resource) ? key.ToUpperInvariant() : "";
+            var text = pair[1].Replace("*", GetDeployedName(key), StringComparison.Ordinal);
+            yield return Value.CreateMap(("name", prefix + pair[0]), ("value", new(text) { At = use.At }));
+        }
     }
 
     private Value CreateDeclaredVariable(Value variable)

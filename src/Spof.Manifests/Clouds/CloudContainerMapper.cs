@@ -108,25 +108,18 @@ internal sealed partial class CloudContainerMapper(
             .SelectMany(value => index.FindByAddress(value, owner).Concat(index.FindByName("Key Vault", value.Text ?? "")))
             .Distinct()
             .SelectMany(store => store.GetFactItems("settings"));
-        Setting[] unknownSettings =
-            variables.Unknown is { } unknown && variables.Items.TrueForAll(variable => variable.IsOpaque)
-                ?
-                [
-                    SettingFactory.CreateUnknown(
-                        "its addresses",
-                        unknown.Reason,
-                        [CreateEvidence(owner, variables, owner.DisplayName)]
-                    ),
-                ]
-                : [];
-        return
-        [
-            .. storedVariables
-                .SelectMany(variable => CreateSettings(owner, variable))
-                .Select(s => s with { IsBulkImported = true }),
-            .. variables.Items.SelectMany(variable => CreateSettings(owner, variable)),
-            .. unknownSettings,
-        ];
+        Setting[] unknownSettings = [];
+        if (variables.Unknown is { } unknown && variables.Items.TrueForAll(variable => variable.IsOpaque))
+        {
+            var evidence = CreateEvidence(owner, variables, owner.DisplayName);
+            unknownSettings = [SettingFactory.CreateUnknown("its addresses", unknown.Reason, [evidence])];
+        }
+
+        var storedSettings = storedVariables
+            .SelectMany(variable => CreateSettings(owner, variable))
+            .Select(s => s with { IsBulkImported = true });
+        var declaredSettings = variables.Items.SelectMany(variable => CreateSettings(owner, variable));
+        return [.. storedSettings, .. declaredSettings, .. unknownSettings];
     }
 
     private ImmutableArray<ProbeDeclaration> CreateProbes(CatalogResource owner, Value probe)
@@ -277,27 +270,30 @@ internal sealed partial class CloudContainerMapper(
     /// <summary>Replaces resource references with synthetic host names, and removes ports that are unknown.</summary>
     private string ReplaceReferencesWithHosts(string text, CatalogResource? owner, string suffix = "")
     {
-        var withoutPorts = GetUnknownPortRegex()
-            .Replace(text, port =>
-                _symbols.FindSymbols(port.Value).First().Label.EndsWith("port", StringComparison.OrdinalIgnoreCase)
-                    ? ""
-                    : port.Value
-            );
+        var withoutPorts = GetUnknownPortRegex().Replace(text, match => IsPortPlaceholder(match.Value) ? "" : match.Value);
         return CloudResourceIndex.GetHostCandidateRegex().Replace(withoutPorts, match => ResolveHost(match.Value));
+
+        bool IsPortPlaceholder(string candidate) =>
+            _symbols.FindSymbols(candidate).First().Label.EndsWith("port", StringComparison.OrdinalIgnoreCase);
 
         string ResolveHost(string candidate)
         {
-            if (
-                (candidate.Contains('.') || SymbolicValueTable.ContainsPlaceholder(candidate))
-                && (index.FindByHost(candidate) ?? index.FindByKey(_symbols.GetSingleSymbol(candidate)?.ResourceKey, owner))
-                    is { } resource
-                && SelectComponent(resource, text) is { } component
-            )
+            if (FindResource(candidate) is { } resource && SelectComponent(resource, text) is { } component)
             {
                 return hosts.GetValueOrDefault(resource, hosts[component]) + suffix;
             }
 
             return _symbols.ReplacePlaceholders(candidate, _ => UnknownPlaceholder);
+        }
+
+        CatalogResource? FindResource(string candidate)
+        {
+            if (!candidate.Contains('.') && !SymbolicValueTable.ContainsPlaceholder(candidate))
+            {
+                return null;
+            }
+
+            return index.FindByHost(candidate) ?? index.FindByKey(_symbols.GetSingleSymbol(candidate)?.ResourceKey, owner);
         }
     }
 

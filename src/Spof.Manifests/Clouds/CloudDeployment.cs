@@ -189,18 +189,16 @@ internal sealed partial class CloudDeployment(
     /// </summary>
     public Value ResolveDefaultValue(string name, Value defaultValue)
     {
-        var selectsOtherEnvironment =
-            parameters.Variant is null
-            && root.ExplicitParameterFiles is null
-            && EnvironmentNames.FindEnvironmentName(root.Name, environment) is null
-            && GetEnvironmentParameterRegex().IsMatch(name)
-            && defaultValue is { Unknown: null, Text: { } defaultEnvironment }
-            && EnvironmentNames.GetRank(defaultEnvironment) >= 0
-            && !EnvironmentNames.AreEquivalent(defaultEnvironment, environment);
-        if (
-            !selectsOtherEnvironment
-            || ParameterSetSelector.FindEnvironmentSpelling(environment, name, root.SourcePaths, evaluation.Files) is not { } word
-        )
+        var isEnvironmentChosen =
+            parameters.Variant is not null
+            || root.ExplicitParameterFiles is not null
+            || EnvironmentNames.FindEnvironmentName(root.Name, environment) is not null;
+        if (isEnvironmentChosen || !GetEnvironmentParameterRegex().IsMatch(name) || !NamesOtherEnvironment(defaultValue))
+        {
+            return defaultValue;
+        }
+
+        if (ParameterSetSelector.FindEnvironmentSpelling(environment, name, root.SourcePaths, evaluation.Files) is not { } word)
         {
             return defaultValue;
         }
@@ -208,6 +206,11 @@ internal sealed partial class CloudDeployment(
         Variant = word;
         return defaultValue with { Data = word };
     }
+
+    private bool NamesOtherEnvironment(Value value) =>
+        value is { Unknown: null, Text: { } name }
+        && EnvironmentNames.GetRank(name) >= 0
+        && !EnvironmentNames.AreEquivalent(name, environment);
 
     public void AddResource(CloudResource resource)
     {
@@ -266,13 +269,16 @@ internal sealed partial class CloudDeployment(
     /// <summary>Parses the first document of a file. JSON may contain comments and tabs, as ARM templates do.</summary>
     public static YamlNode ParseDocument(ManifestFile file)
     {
-        var yaml =
-            ManifestFileExtensions.IsYaml(file.Name) || file.Text.AsSpan().TrimStart() is not ['{' or '[' or '/', ..]
-                ? file.Yaml
-                : YamlReader.Read(file.Path, Proxies.Yarp.JsonComments.ReplaceWithSpaces(file.Text).Replace('\t', ' '));
-        return yaml.FirstFatalError is { } broken
-            ? throw new EvaluationException(broken.Message, broken.At)
-            : yaml.Documents.FirstOrDefault() ?? throw new EvaluationException("the file is empty", file.Start);
+        var isJson = !ManifestFileExtensions.IsYaml(file.Name) && file.Text.AsSpan().TrimStart() is ['{' or '[' or '/', ..];
+        var yaml = isJson
+            ? YamlReader.Read(file.Path, Proxies.Yarp.JsonComments.ReplaceWithSpaces(file.Text).Replace('\t', ' '))
+            : file.Yaml;
+        if (yaml.FirstFatalError is { } broken)
+        {
+            throw new EvaluationException(broken.Message, broken.At);
+        }
+
+        return yaml.Documents.FirstOrDefault() ?? throw new EvaluationException("the file is empty", file.Start);
     }
 
     /// <summary>Creates the availability zone names of a region. By default, a region is assumed to have three zones.</summary>

@@ -159,11 +159,12 @@ internal sealed class CloudFormat(
     /// <summary>Returns the value of the environment tag if all tagged resources agree on it; otherwise, null.</summary>
     private static string? FindEnvironmentTag(IEnumerable<CloudResource> resources)
     {
-        var environments = resources
+        var allTags = resources
             .Where(r => Catalogue.ResourceCatalog.EntriesByType.ContainsKey(r.Type))
             .Select(r => (r.Properties.Data as LazyObject)?["tags"] ?? r.Properties["tags"])
             .Where(tags => tags.IsObject)
-            .SelectMany(tags => tags.AsMap)
+            .SelectMany(tags => tags.AsMap);
+        var environments = allTags
             .Where(tag => tag.Key.ToLowerInvariant() is "environment" or "env")
             .Select(tag => tag.Value.Unknown is null ? tag.Value.Text : null)
             .Distinct(StringComparer.OrdinalIgnoreCase)

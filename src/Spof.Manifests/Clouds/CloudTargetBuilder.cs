@@ -129,13 +129,12 @@ internal sealed partial class CloudTargetBuilder
         var aliases =
             from resource in _index.Resources
             from host in resource.GetFactItems("hosts")
-            where
-                host.Unknown is null
-                && !SymbolicValueTable.ContainsPlaceholder(host.Text)
-                && host.Text is [not '.', .., not '?']
-                && resource.GetComponents().Count() == 1
+            where IsFullyKnownName(host) && resource.GetComponents().Count() == 1
             select (Component: resource.GetComponents().First(), Host: host.AsString.TrimEnd('.'));
         return aliases.ToLookup(alias => alias.Component, alias => alias.Host);
+
+        static bool IsFullyKnownName(Value host) =>
+            host.Unknown is null && !SymbolicValueTable.ContainsPlaceholder(host.Text) && host.Text is [not '.', .., not '?'];
     }
 
     private IEnumerable<HostNameDeclaration> CreateComponentNames(ILookup<CatalogResource, string> aliases) =>
@@ -248,25 +247,32 @@ internal sealed partial class CloudTargetBuilder
         var candidates = app["dapr_components"].IsList
             ? app.GetFactItems("dapr_components").Select(item => item.Data).OfType<CatalogResource>()
             : _index.GetByService("Dapr component");
-        var components =
-            from component in candidates
-            let scopes = component.GetFactItems("scopes")
-            where scopes.Count == 0 || scopes.Exists(scope => scope.Text == appId || scope.IsOpaque)
-            let metadata = ContainerMapper
-                .CreateContainers(component)
-                .SelectMany(container => container.Environment)
-                .Where(setting => !setting.IsBulkImported)
-            select Dapr.DaprComponentFactory.Create(
-                component.DisplayName,
-                _evaluation.Symbols.GetDisplayName(component["component_type"].Text),
-                [.. metadata],
-                CreateEvidence(component),
-                component["ignores_errors"].Data is true
-            ) with
-            {
-                IsScoped = scopes.Count > 0,
-            };
+        var components = candidates.Select(candidate => CreateDaprComponent(candidate, appId)).OfType<DaprComponent>();
         return new(_evaluation.Symbols.GetDisplayName(appId), evidence) { IsManaged = true, Components = [.. components] };
+    }
+
+    /// <summary>Creates a Dapr component, or returns null if its scopes exclude the app.</summary>
+    private DaprComponent? CreateDaprComponent(CatalogResource resource, string appId)
+    {
+        var scopes = resource.GetFactItems("scopes");
+        var isScoped = scopes.Count > 0;
+        if (isScoped && !scopes.Exists(scope => scope.Text == appId || scope.IsOpaque))
+        {
+            return null;
+        }
+
+        var metadata = ContainerMapper
+            .CreateContainers(resource)
+            .SelectMany(container => container.Environment)
+            .Where(setting => !setting.IsBulkImported);
+        var component = Dapr.DaprComponentFactory.Create(
+            resource.DisplayName,
+            _evaluation.Symbols.GetDisplayName(resource["component_type"].Text),
+            [.. metadata],
+            CreateEvidence(resource),
+            resource["ignores_errors"].Data is true
+        );
+        return component with { IsScoped = isScoped };
     }
 
     /// <summary>
@@ -278,8 +284,7 @@ internal sealed partial class CloudTargetBuilder
             from route in proxy.GetFactItems("routes")
             let backends = ResolveRouteBackends(proxy, route)
             where !backends.IsEmpty
-            let path = "/"
-                + Spof.Text.Redaction.RedactPath(GetRouteText(proxy, route, "path")?.Split('*')[0] ?? "").TrimStart('/')
+            let path = GetRoutePathPrefix(proxy, route)
             let description = string.Join(", ", backends.Take(2).Select(backend => backend.Address))
             group (Description: description, Backends: backends) by (Host: GetRouteText(proxy, route, "host"), Path: path);
         foreach (var match in destinationsByMatch)
@@ -299,6 +304,12 @@ internal sealed partial class CloudTargetBuilder
                 };
             }
         }
+    }
+
+    private string GetRoutePathPrefix(CatalogResource proxy, Value route)
+    {
+        var prefix = GetRouteText(proxy, route, "path")?.Split('*')[0] ?? "";
+        return "/" + Spof.Text.Redaction.RedactPath(prefix).TrimStart('/');
     }
 
     private string? GetRouteText(CatalogResource proxy, Value route, string property) =>
@@ -326,10 +337,10 @@ internal sealed partial class CloudTargetBuilder
             _unknowns.Add(new("a backend", unknown.Reason, at) { UnresolvedCallerId = _components[proxy].Id });
         }
 
-        var endpoints =
-            resources.Count > 0 || address.Unknown is not null
-                ? components.Select(c => new EndpointAddress(_components[c].Host))
-                : SettingFactory.Create("Host", _evaluation.Symbols.GetDisplayName(address.Text), []).Endpoints;
+        var isLiteralAddress = resources.Count == 0 && address.Unknown is null;
+        var endpoints = isLiteralAddress
+            ? SettingFactory.Create("Host", _evaluation.Symbols.GetDisplayName(address.Text), evidence: []).Endpoints
+            : components.Select(c => new EndpointAddress(_components[c].Host));
         return endpoints.Select(endpoint => new BackendDeclaration(
             endpoint,
             NameScope,

@@ -53,16 +53,20 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
         string parameterName,
         IEnumerable<string> paths,
         ScannedFiles files
-    ) =>
-        paths
-            .SelectMany(path => (files.Open(path)?.Text ?? "").Split('\n'))
-            .Where(line => line.TrimStart() is not ['#' or '/', ..])
-            .OrderBy(line =>
-                !line.Contains(parameterName, StringComparison.Ordinal)
-                && !line.Contains("allowed", StringComparison.OrdinalIgnoreCase)
-            )
+    )
+    {
+        var lines = paths.SelectMany(path => (files.Open(path)?.Text ?? "").Split('\n')).Where(line => !IsComment(line));
+        return lines
+            .OrderByDescending(MentionsParameter)
             .SelectMany(line => line.Split(WordDelimiters, StringSplitOptions.TrimEntries))
             .FirstOrDefault(word => EnvironmentNames.AreEquivalent(word, environment));
+
+        static bool IsComment(string line) => line.TrimStart() is ['#' or '/', ..];
+
+        bool MentionsParameter(string line) =>
+            line.Contains(parameterName, StringComparison.Ordinal)
+            || line.Contains("allowed", StringComparison.OrdinalIgnoreCase);
+    }
 
     /// <summary>Returns whether files without a variant also apply to every variant, as they do in Terraform.</summary>
     private static bool HasLayeredFiles(CloudRootModule root) => root.Kind == TargetKind.Terraform;

@@ -21,18 +21,21 @@ internal sealed partial class PipelineParameterReader(
     public static ILookup<CloudRootModule, ParameterSet> ReadParameterSets(
         IReadOnlyList<CloudRootModule> roots,
         ManifestScanContext reading
-    ) =>
-        reading
+    )
+    {
+        var scripts = reading
             .Files.Paths.Where(path =>
-                (ScriptCommandParser.IsScript(RepositoryPath.GetFileName(path)) || ScriptCommandParser.IsPipeline(path))
-                && NonProductFolders.GetExclusionReason(path) is null
+                ScriptCommandParser.IsScript(RepositoryPath.GetFileName(path)) || ScriptCommandParser.IsPipeline(path)
             )
+            .Where(path => NonProductFolders.GetExclusionReason(path) is null)
             .Select(reading.Files.Open)
-            .OfType<ManifestFile>()
+            .OfType<ManifestFile>();
+        return scripts
             .Select(script => new PipelineParameterReader(script, roots, reading))
             .SelectMany(reader => reader.ReadFromSettings().Concat(reader.ReadFromCommands()))
             .Where(found => found.Set.Assignments.Count + found.Set.Paths.Count > 0)
             .ToLookup(found => found.Root, found => found.Set);
+    }
 
     [GeneratedRegex(
         """^\s*(?:export )?(TF_VAR_\w+|overrideParameters|parameter-overrides|parameters)\s*[:=] *["']?([^>|\s].*)"""
@@ -60,13 +63,26 @@ internal sealed partial class PipelineParameterReader(
     }
 
     /// <summary>Reads <c>TF_VAR_</c> variables, and the parameter inputs of pipeline tasks that deploy a template.</summary>
-    private IEnumerable<(CloudRootModule Root, ParameterSet Set)> ReadFromSettings() =>
-        from line in script.Text.Split('\n').Index()
-        where line.Item.Contains("TF_VAR_", StringComparison.Ordinal) || line.Item.Contains("arameter", StringComparison.Ordinal)
-        from match in GetSettingRegex().Matches(line.Item)
-        from root in roots
-        where IsSettingForRoot(match, root)
-        select (root, ParseSetting(match, line.Item, new(script.Path, line.Index + 1)));
+    private IEnumerable<(CloudRootModule Root, ParameterSet Set)> ReadFromSettings()
+    {
+        foreach (var (index, line) in script.Text.Split('\n').Index())
+        {
+            var mayHaveSetting =
+                line.Contains("TF_VAR_", StringComparison.Ordinal) || line.Contains("arameter", StringComparison.Ordinal);
+            if (!mayHaveSetting)
+            {
+                continue;
+            }
+
+            foreach (Match match in GetSettingRegex().Matches(line))
+            {
+                foreach (var root in roots.Where(root => IsSettingForRoot(match, root)))
+                {
+                    yield return (root, ParseSetting(match, line, new(script.Path, index + 1)));
+                }
+            }
+        }
+    }
 
     private static bool IsTerraformVariable(Match setting) => setting.Groups[1].Value.StartsWith('T');
 

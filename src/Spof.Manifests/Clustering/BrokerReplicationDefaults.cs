@@ -24,21 +24,21 @@ internal static partial class BrokerReplicationDefaults
     }
 
     /// <summary>Reads the topics that a container's command creates with the <c>kafka-topics</c> script.</summary>
-    public static IEnumerable<DestinationReplication> ReadFromKafkaTopicsCommand(ContainerView container) =>
-        from command in string.Join(' ', container.Arguments.Select(a => a.Text)).Split("kafka-topics").Skip(1)
-        let commandView = container with
+    public static IEnumerable<DestinationReplication> ReadFromKafkaTopicsCommand(ContainerView container)
+    {
+        var commandLine = string.Join(' ', container.Arguments.Select(a => a.Text));
+        foreach (var command in commandLine.Split("kafka-topics").Skip(1))
         {
-            Arguments = [container.Arguments[0] with { Text = command }],
+            var commandView = container with { Arguments = [container.Arguments[0] with { Text = command }] };
+            var name = commandView.FindOption("--topic")?.Value;
+            var copies = int.TryParse(commandView.FindOption("--replication-factor")?.Value, out var factor) ? factor : 0;
+            if (name is not null && copies > 0)
+            {
+                var evidence = new Evidence(EvidenceLayer.Manifest, container.Arguments[0].At, $"--replication-factor {copies}");
+                yield return new DestinationReplication(name, copies, MinInSyncReplicas: null, evidence);
+            }
         }
-        let name = commandView.FindOption("--topic")?.Value
-        let copies = int.TryParse(commandView.FindOption("--replication-factor")?.Value, out var factor) ? factor : 0
-        where name is not null && copies > 0
-        select new DestinationReplication(
-            name,
-            copies,
-            null,
-            new Evidence(EvidenceLayer.Manifest, container.Arguments[0].At, $"--replication-factor {copies}")
-        );
+    }
 
     /// <summary>Reads the default replication from Kafka broker settings.</summary>
     /// <param name="getSetting">A function that returns the value and evidence of a setting, or null if it is not set.</param>

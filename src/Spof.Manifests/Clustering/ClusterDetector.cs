@@ -221,11 +221,17 @@ internal sealed class ClusterDetector
                 }
             }
 
-            return
-                indicator.ConfigFileText is { } text
-                && container.Files.FirstOrDefault(f => f.Text.Contains(text, StringComparison.Ordinal)) is { } file
-                ? new IndicatorMatch(container, null, new Evidence(EvidenceLayer.Manifest, file.Origin, file.FileName))
-                : null;
+            if (indicator.ConfigFileText is not { } text)
+            {
+                return null;
+            }
+
+            if (container.Files.FirstOrDefault(f => f.Text.Contains(text, StringComparison.Ordinal)) is not { } file)
+            {
+                return null;
+            }
+
+            return new IndicatorMatch(container, Value: null, new Evidence(EvidenceLayer.Manifest, file.Origin, file.FileName));
         }
     }
 }

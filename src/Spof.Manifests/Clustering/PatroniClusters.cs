@@ -48,15 +48,16 @@ internal static class PatroniClusters
     /// Returns the members of the cluster whose scope is set on a non-member container, such as the cluster's HAProxy. Returns
     /// nothing for Citus.
     /// </summary>
-    public static IEnumerable<ContainerView> FindMembersBehindProxy(
-        IReadOnlyList<ContainerView> containers,
-        ContainerView proxy
-    ) =>
-        proxy.GetVariableValue(GetScopeVariableName(proxy)) is null
-        || proxy.FindVariable(CitusGroupVariable) is not null
-        || IsClusterMember(proxy)
-            ? []
-            : containers.Where(s => IsClusterMember(s) && GetClusterKey(s) == GetClusterKey(proxy));
+    public static IEnumerable<ContainerView> FindMembersBehindProxy(IReadOnlyList<ContainerView> containers, ContainerView proxy)
+    {
+        var hasScope = proxy.GetVariableValue(GetScopeVariableName(proxy)) is not null;
+        if (!hasScope || proxy.FindVariable(CitusGroupVariable) is not null || IsClusterMember(proxy))
+        {
+            return [];
+        }
+
+        return containers.Where(s => IsClusterMember(s) && GetClusterKey(s) == GetClusterKey(proxy));
+    }
 
     /// <summary>
     /// Returns the name of the variable that holds the scope. Spilo derives it from its own <c>SCOPE</c> variable.

@@ -70,10 +70,17 @@ internal sealed class ComposeContainerFiles
     public IReadOnlyList<MissingFile> Missing => _missing;
 
     /// <summary>Returns the build context paths of the configuration files that a COPY takes from an earlier stage.</summary>
-    private static IEnumerable<string> ResolveSourcesFromEarlierStage(DockerfileCopy copy, Dockerfile dockerfile) =>
-        IsConfigurationFolder(copy.Destination) && dockerfile.FindTargetStage(copy.FromStage) is { } stage
-            ? copy.Sources.Select(source => PublishedProjects.FindRepositoryPath(dockerfile, stage, source, "")).OfType<string>()
-            : [];
+    private static IEnumerable<string> ResolveSourcesFromEarlierStage(DockerfileCopy copy, Dockerfile dockerfile)
+    {
+        if (!IsConfigurationFolder(copy.Destination) || dockerfile.FindTargetStage(copy.FromStage) is not { } stage)
+        {
+            return [];
+        }
+
+        return copy
+            .Sources.Select(source => PublishedProjects.FindRepositoryPath(dockerfile, stage, source, context: ""))
+            .OfType<string>();
+    }
 
     private void AddCopy(DockerfileCopy copy, string context)
     {

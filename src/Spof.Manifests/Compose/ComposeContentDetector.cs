@@ -54,16 +54,26 @@ internal static class ComposeContentDetector
         TopLevelKeys.Contains(key, StringComparer.Ordinal) || key.StartsWith("x-", StringComparison.Ordinal);
 
     /// <summary>Determines whether a file has a service with an image or a build, or has only service overrides.</summary>
-    public static bool IsCompose(ManifestFile file) =>
-        TextLines.HasTopLevelKey(file.Text, "services")
-        && file.Yaml.Documents.FirstOrDefault() is YamlMapping root
-        && root.Entries.All(e => IsTopLevelKey(e.Key))
-        && root["services"] is YamlMapping { Entries.Count: > 0 } services
-        && !services.Entries.Any(s => Array.Exists(NonComposeServiceKeys, k => s.Value[k] is not null))
-        && (
-            services.Entries.Any(s => (s.Value["image"] ?? s.Value["build"]) is not null)
-            || services.Entries.All(s => IsServiceOverride(s.Value))
-        );
+    public static bool IsCompose(ManifestFile file)
+    {
+        if (!TextLines.HasTopLevelKey(file.Text, "services") || file.Yaml.Documents.FirstOrDefault() is not YamlMapping root)
+        {
+            return false;
+        }
+
+        if (!root.Entries.All(e => IsTopLevelKey(e.Key)) || root["services"] is not YamlMapping { Entries.Count: > 0 } services)
+        {
+            return false;
+        }
+
+        if (services.Entries.Any(s => Array.Exists(NonComposeServiceKeys, k => s.Value[k] is not null)))
+        {
+            return false;
+        }
+
+        var hasImageOrBuild = services.Entries.Any(s => (s.Value["image"] ?? s.Value["build"]) is not null);
+        return hasImageOrBuild || services.Entries.All(s => IsServiceOverride(s.Value));
+    }
 
     private static bool IsServiceOverride(YamlNode service) =>
         service.Entries.Count > 0 && service.Entries.All(e => OverrideServiceKeys.Contains(e.Key, StringComparer.Ordinal));

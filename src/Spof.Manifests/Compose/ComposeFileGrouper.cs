@@ -66,23 +66,19 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
     )
     {
         var configuredFiles = ReadComposeFileVariable(folder);
-        var basePath = configuredFiles.FirstOrDefault()
-            ?? files.Where(f => f.Name is { Variant: null, IsOverride: false }).Select(f => f.File.Path).FirstOrDefault();
-        foreach (
-            var (file, _) in files.Where(f =>
-                f.Name is { Variant: null, IsOverride: false }
-                && f.File.Path != basePath
-                && !configuredFiles.Contains(f.File.Path)
-            )
-        )
+        var defaultFiles = files.Where(f => f.Name is { Variant: null, IsOverride: false }).Select(f => f.File);
+        var basePath = configuredFiles.FirstOrDefault() ?? defaultFiles.FirstOrDefault()?.Path;
+        foreach (var file in defaultFiles.Where(f => f.Path != basePath && !configuredFiles.Contains(f.Path)))
         {
             reading.AddGap(
                 new Gap(file.Start, $"Compose: not used, because Compose prefers '{basePath}' in the same folder", GapKind.Note)
             );
         }
 
-        var pieces = files
-            .Where(f => f.Name is { Variant: not null, IsOverride: false } && !configuredFiles.Contains(f.File.Path))
+        var variantFiles = files.Where(f =>
+            f.Name is { Variant: not null, IsOverride: false } && !configuredFiles.Contains(f.File.Path)
+        );
+        var pieces = variantFiles
             .Select(f => LoadFragment(folder, f.Name, [f.File.Path, .. FindOverrideFile(files, f.Name.Variant)]))
             .OrderBy(p => p.Name.Variant!.Length)
             .ThenBy(p => p.Files[0], StringComparer.Ordinal)
@@ -90,18 +86,17 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         List<string> baseFiles = basePath is null ? [] : [basePath];
         if (basePath is not null)
         {
-            var start = LoadFragment(
-                folder,
-                default,
-                configuredFiles.Count > 0 ? configuredFiles : [basePath, .. FindOverrideFile(files, null)]
-            );
+            var startPaths = configuredFiles.Count > 0 ? configuredFiles : [basePath, .. FindOverrideFile(files, variant: null)];
+            var start = LoadFragment(folder, name: default, startPaths);
             var siblings = ExtractSiblings(start, pieces, isBase: true);
-            groups.Add(LoadGroup(folder, null, [.. start.Files, .. siblings.SelectMany(s => s.Files)], reportGaps: true));
+            groups.Add(
+                LoadGroup(folder, variant: null, [.. start.Files, .. siblings.SelectMany(s => s.Files)], reportGaps: true)
+            );
             baseFiles.AddRange(siblings.SelectMany(s => s.Files));
         }
         else
         {
-            foreach (var path in FindOverrideFile(files, null))
+            foreach (var path in FindOverrideFile(files, variant: null))
             {
                 reading.AddGap(
                     new Gap(

@@ -123,16 +123,23 @@ internal sealed class ComposeMountReader(ComposeContext context)
     private void AddBindMount(YamlNode node, string source, string target, bool isReadOnly)
     {
         var path = source.Contains('$') ? null : ComposeContext.ResolvePath(node, source);
-        // Files that are checked into the repository are configuration, not data that the service writes.
-        var isConfiguration =
-            isReadOnly
-            || source.EndsWith(".sock", StringComparison.Ordinal)
-            || ConfigurationExtensions.Any(e => source.EndsWith(e, StringComparison.OrdinalIgnoreCase))
-            || (
-                path is not null
-                && (context.Reading.Files.Contains(path) || ScannedFolder.EnumerateFiles(context.Reading.Files, path).Any())
-            );
+        var isConfiguration = isReadOnly || IsConfigurationSource(source, path);
         AddMount(node, target, path, isConfiguration ? VolumeKind.Configuration : VolumeKind.Host, source);
+    }
+
+    private bool IsConfigurationSource(string source, string? path)
+    {
+        if (
+            source.EndsWith(".sock", StringComparison.Ordinal)
+            || ConfigurationExtensions.Any(e => source.EndsWith(e, StringComparison.OrdinalIgnoreCase))
+        )
+        {
+            return true;
+        }
+
+        // Files that are checked into the repository are configuration, not data that the service writes.
+        var files = context.Reading.Files;
+        return path is not null && (files.Contains(path) || ScannedFolder.EnumerateFiles(files, path).Any());
     }
 
     private void AddConfigOrSecret(YamlNode node, string section, Func<string, string> getDefaultTarget)

@@ -64,15 +64,20 @@ internal static class ComposePortReader
         return all;
     }
 
-    private static PortSpec? ParseLongSyntax(YamlNode node, ComposeContext context) =>
-        node["target"] is { } target
-            ? new PortSpec(
-                context.Expand(node["host_ip"]).Text,
-                context.Expand(node["published"]).Text,
-                context.Expand(target).Text,
-                node["protocol"]?.Text ?? "tcp"
-            )
-            : null;
+    private static PortSpec? ParseLongSyntax(YamlNode node, ComposeContext context)
+    {
+        if (node["target"] is not { } target)
+        {
+            return null;
+        }
+
+        return new PortSpec(
+            context.Expand(node["host_ip"]).Text,
+            context.Expand(node["published"]).Text,
+            context.Expand(target).Text,
+            node["protocol"]?.Text ?? "tcp"
+        );
+    }
 
     private static PortSpec? ParseShortSyntax(YamlNode node, ComposeContext context)
     {

@@ -30,11 +30,19 @@ internal static class ComposeSiblingFinder
 
         return together[1..];
 
-        bool IsSibling(ComposeFragment piece) =>
-            !together.Contains(piece)
-            && !together.Exists(t => t.IsAlternativeOf(piece))
-            && together.Exists(t =>
-                t.DependsOn(piece) || (!isBase && piece.DependsOn(t)) || commands.AreStartedTogether(t.Files[0], piece.Files[0])
-            );
+        bool IsSibling(ComposeFragment piece)
+        {
+            if (together.Contains(piece) || together.Exists(t => t.IsAlternativeOf(piece)))
+            {
+                return false;
+            }
+
+            return together.Exists(member => BelongsWith(member, piece));
+        }
+
+        bool BelongsWith(ComposeFragment member, ComposeFragment piece) =>
+            member.DependsOn(piece)
+            || (!isBase && piece.DependsOn(member))
+            || commands.AreStartedTogether(member.Files[0], piece.Files[0]);
     }
 }

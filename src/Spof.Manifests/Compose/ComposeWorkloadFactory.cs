@@ -137,11 +137,13 @@ internal static class ComposeWorkloadFactory
             return condition == "none" ? SelfHealingPolicy.None : SelfHealingPolicy.OnExitOrUnhealthy;
         }
 
-        return
-            condition is "any" or "on-failure"
-            || (condition is null && service.Find("deploy", "restart_policy") is { IsNull: false })
-            ? SelfHealingPolicy.OnExit
-            : SelfHealingPolicy.None;
+        if (condition is null)
+        {
+            var hasRestartPolicy = service.Find("deploy", "restart_policy") is { IsNull: false };
+            return hasRestartPolicy ? SelfHealingPolicy.OnExit : SelfHealingPolicy.None;
+        }
+
+        return condition is "any" or "on-failure" ? SelfHealingPolicy.OnExit : SelfHealingPolicy.None;
     }
 
     // Swarm updates tasks one at a time, unless a parallelism of 0 requests all at once.

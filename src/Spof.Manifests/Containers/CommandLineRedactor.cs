@@ -35,20 +35,21 @@ internal static class CommandLineRedactor
         }
 
         // MySQL tools accept the password attached to the option, as in "-psecret".
-        return word.Length > 2 && word[2] != '=' && word.StartsWith("-p", StringComparison.Ordinal)
-            ? "-p" + Redaction.Mask
-            : Redaction.RedactText(word);
+        var hasAttachedPassword = word.Length > 2 && word[2] != '=' && word.StartsWith("-p", StringComparison.Ordinal);
+        return hasAttachedPassword ? "-p" + Redaction.Mask : Redaction.RedactText(word);
     }
 
     private static bool IsSecretOption(string word)
     {
         var name = word.AsSpan().TrimStart('-');
-        return word.StartsWith('-')
-            && name.IndexOfAny('=', ' ') < 0
-            && (
-                SecretShortOptions.Contains(word)
-                || Redaction.IsSecretKey(name.ToString())
-                || Redaction.IsUserKey(name.ToString())
-            );
+        var isOptionWithoutValue = word.StartsWith('-') && name.IndexOfAny('=', ' ') < 0;
+        if (!isOptionWithoutValue)
+        {
+            return false;
+        }
+
+        return SecretShortOptions.Contains(word)
+            || Redaction.IsSecretKey(name.ToString())
+            || Redaction.IsUserKey(name.ToString());
     }
 }

@@ -54,14 +54,21 @@ internal static class CommandLineSettings
         words.Any(w => w.EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
         && words.Any(w => RepositoryPath.GetFileName(w) == "dotnet");
 
-    // Unless the program is known to be .NET, accept only keys with a .NET section separator.
-    private static bool IsConfigurationKey(string key, bool isDotnet) =>
-        key.Length > 0
-        && char.IsAsciiLetter(key[0])
-        && key.All(c => char.IsAsciiLetterOrDigit(c) || c is ':' or '_' or '.' or '-')
-        && (
-            key.Trim(':').Contains(':', StringComparison.Ordinal)
-            || key.Contains("__", StringComparison.Ordinal)
-            || (isDotnet && !DotnetHostKeys.Contains(key, StringComparer.OrdinalIgnoreCase))
-        );
+    private static bool IsConfigurationKey(string key, bool isDotnet)
+    {
+        if (key.Length == 0 || !char.IsAsciiLetter(key[0]))
+        {
+            return false;
+        }
+
+        if (!key.All(c => char.IsAsciiLetterOrDigit(c) || c is ':' or '_' or '.' or '-'))
+        {
+            return false;
+        }
+
+        // Unless the program is known to be .NET, accept only keys with a .NET section separator.
+        var hasSectionSeparator =
+            key.Trim(':').Contains(':', StringComparison.Ordinal) || key.Contains("__", StringComparison.Ordinal);
+        return hasSectionSeparator || (isDotnet && !DotnetHostKeys.Contains(key, StringComparer.OrdinalIgnoreCase));
+    }
 }

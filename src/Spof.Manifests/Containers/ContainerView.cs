@@ -103,10 +103,20 @@ internal sealed record ContainerView
         return null;
     }
 
-    private static bool ContainsCommandWord(string text, string word) =>
-        text == word
-        || text.EndsWith("/" + word, StringComparison.Ordinal)
-        || (text.Contains(' ') && CommandLineTokenizer.Split(text).Any(w => !w.Contains(' ') && ContainsCommandWord(w, word)));
+    private static bool ContainsCommandWord(string text, string word)
+    {
+        if (text == word || text.EndsWith("/" + word, StringComparison.Ordinal))
+        {
+            return true;
+        }
+
+        if (!text.Contains(' '))
+        {
+            return false;
+        }
+
+        return CommandLineTokenizer.Split(text).Any(part => !part.Contains(' ') && ContainsCommandWord(part, word));
+    }
 }
 
 /// <summary>Represents one argument of a container's command line.</summary>

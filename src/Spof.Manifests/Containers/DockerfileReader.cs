@@ -301,8 +301,11 @@ internal static class DockerfileReader
         private static Evidence CreateEvidence(DockerfileInstruction instruction, string name) =>
             new(EvidenceLayer.Manifest, instruction.At, $"{instruction.Keyword} {name}");
 
-        private static string Unquote(string text) =>
-            text.Length >= 2 && text[0] is '"' or '\'' && text[^1] == text[0] ? text[1..^1] : text;
+        private static string Unquote(string text)
+        {
+            var isQuoted = text.Length >= 2 && text[0] is '"' or '\'' && text[^1] == text[0];
+            return isQuoted ? text[1..^1] : text;
+        }
 
         private static string Shorten(string text) => text.Length <= 20 ? text : text[..20] + "…";
     }

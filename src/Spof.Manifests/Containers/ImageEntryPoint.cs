@@ -63,40 +63,45 @@ internal sealed record ImageEntryPoint(
         var flat = SplitNestedCommands(words);
         for (var i = 0; i < flat.Count; i++)
         {
-            if (
-                !GetFileName(flat[i]).Equals("dotnet", StringComparison.OrdinalIgnoreCase)
-                && !GetFileName(flat[i]).Equals("dotnet.exe", StringComparison.OrdinalIgnoreCase)
-            )
+            if (IsDotnetHost(flat[i]))
             {
-                continue;
+                return FindAssemblyArgument(flat.Skip(i + 1));
             }
-
-            for (var j = i + 1; j < flat.Count && !CommandLineTokenizer.IsCommandSeparator(flat[j]); j++)
-            {
-                if (flat[j].EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
-                {
-                    return GetLiteralNameOrNull(GetFileName(flat[j])[..^4]);
-                }
-            }
-
-            return null;
         }
 
-        if (flat.Count == 0)
+        if (flat.Count == 0 || !isDotnetImage)
         {
             return null;
         }
 
-        var first = flat[0] == "exec" && flat.Count > 1 ? flat[1] : flat[0];
-        if (first.EndsWith(".exe", StringComparison.OrdinalIgnoreCase))
+        var program = flat[0] == "exec" && flat.Count > 1 ? flat[1] : flat[0];
+        if (program.EndsWith(".exe", StringComparison.OrdinalIgnoreCase))
         {
-            return isDotnetImage ? GetLiteralNameOrNull(GetFileName(first)[..^4]) : null;
+            return GetLiteralNameOrNull(GetFileName(program)[..^4]);
         }
 
-        var isLocal = first.StartsWith("./", StringComparison.Ordinal) || first.StartsWith("/app/", StringComparison.Ordinal);
-        return isDotnetImage && isLocal && !ScriptExtensions.Any(e => first.EndsWith(e, StringComparison.OrdinalIgnoreCase))
-            ? GetLiteralNameOrNull(GetFileName(first))
-            : null;
+        var isLocal = program.StartsWith("./", StringComparison.Ordinal) || program.StartsWith("/app/", StringComparison.Ordinal);
+        if (!isLocal || ScriptExtensions.Any(extension => program.EndsWith(extension, StringComparison.OrdinalIgnoreCase)))
+        {
+            return null;
+        }
+
+        return GetLiteralNameOrNull(GetFileName(program));
+    }
+
+    private static bool IsDotnetHost(string word)
+    {
+        var fileName = GetFileName(word);
+        return fileName.Equals("dotnet", StringComparison.OrdinalIgnoreCase)
+            || fileName.Equals("dotnet.exe", StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static string? FindAssemblyArgument(IEnumerable<string> arguments)
+    {
+        var path = arguments
+            .TakeWhile(word => !CommandLineTokenizer.IsCommandSeparator(word))
+            .FirstOrDefault(word => word.EndsWith(".dll", StringComparison.OrdinalIgnoreCase));
+        return path is null ? null : GetLiteralNameOrNull(GetFileName(path)[..^4]);
     }
 
     private static (DockerfileCommand? Entry, DockerfileCommand? Command) GetEffectiveCommands(

@@ -46,8 +46,8 @@ internal static class ImagePath
             return path[1..];
         }
 
-        return path.Length > folder.Length && path[folder.Length] == '/' && path.StartsWith(folder, StringComparison.Ordinal)
-            ? path[(folder.Length + 1)..]
-            : null;
+        var isInFolder =
+            path.Length > folder.Length && path[folder.Length] == '/' && path.StartsWith(folder, StringComparison.Ordinal);
+        return isInFolder ? path[(folder.Length + 1)..] : null;
     }
 }

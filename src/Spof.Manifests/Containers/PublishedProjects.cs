@@ -156,21 +156,24 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
 
     private static string? FindSingleProjectInFolder(Dockerfile dockerfile, DockerfileStage stage, string folder, string context)
     {
-        var inFolder = dockerfile
+        var copiesFromContext = dockerfile
             .GetStageAndAncestors(stage)
             .SelectMany(s => s.CopyInstructions)
-            .Where(c => c.FromStage is null)
-            .SelectMany(c =>
-                c.Sources.Where(IsProjectFile)
-                    .Select(s =>
-                        (Source: s, Folder: c.IsDestinationFolder ? c.Destination : ImagePath.Combine(c.Destination, ".."))
-                    )
-            )
-            .Where(p => p.Folder == folder && !p.Source.Contains('*'))
-            .Select(p => p.Source)
-            .Distinct(StringComparer.Ordinal)
-            .ToList();
-        return inFolder.Count == 1 ? RepositoryPath.Resolve(context, inFolder[0].TrimStart('/')) : null;
+            .Where(copy => copy.FromStage is null);
+        var projects = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var copy in copiesFromContext)
+        {
+            foreach (var source in copy.Sources.Where(IsProjectFile))
+            {
+                var destinationFolder = copy.IsDestinationFolder ? copy.Destination : ImagePath.Combine(copy.Destination, "..");
+                if (destinationFolder == folder && !source.Contains('*'))
+                {
+                    projects.Add(source);
+                }
+            }
+        }
+
+        return projects.Count == 1 ? RepositoryPath.Resolve(context, projects.Single().TrimStart('/')) : null;
     }
 
     private static bool IsProjectFile(string word) =>

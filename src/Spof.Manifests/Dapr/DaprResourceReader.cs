@@ -77,31 +77,43 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
             $"{resource["kind"]!.Text} {GetRedactedText(resource.Find("metadata", "name"))}"
         );
 
-    private static IEnumerable<DaprSubscription> ReadSubscriptions(YamlNode resource) =>
-        from route in (resource.Find("spec", "routes", "rules")?.Items ?? [])
-            .Select(rule => rule["path"])
-            .Append(resource.Find("spec", "route") ?? resource.Find("spec", "routes", "default"))
-        where route is not null
-        select new DaprSubscription(
+    private static IEnumerable<DaprSubscription> ReadSubscriptions(YamlNode resource)
+    {
+        var rules = resource.Find("spec", "routes", "rules")?.Items ?? [];
+        var defaultRoute = resource.Find("spec", "route") ?? resource.Find("spec", "routes", "default");
+        var routes = rules.Select(rule => rule["path"]).Append(defaultRoute).OfType<YamlNode>();
+        return routes.Select(route => new DaprSubscription(
             GetRedactedText(resource.Find("spec", "pubsubname")),
             GetRedactedText(resource.Find("spec", "topic")),
             GetRedactedText(route),
             CreateEvidence(resource)
-        );
+        ));
+    }
 
-    private static IEnumerable<KeyValuePair<string, Resilience>> ReadPolicies(YamlNode resource) =>
-        from kind in new[]
-        {
-            (Key: "apps", Defaults: new[] { "App", "" }),
+    private static IEnumerable<KeyValuePair<string, Resilience>> ReadPolicies(YamlNode resource)
+    {
+        (string Key, string[] Defaults)[] targetKinds =
+        [
+            ("apps", ["App", ""]),
             ("actors", ["Actor", ""]),
             ("components", ["ComponentOutbound", "Component", ""]),
+        ];
+        foreach (var (kind, defaults) in targetKinds)
+        {
+            var entries = resource.Find("spec", "targets", kind)?.Entries ?? [];
+            var namedTargets = entries.Select(entry =>
+                (Name: entry.Key, PolicyNames: (YamlNode?)(entry.Value["outbound"] ?? entry.Value))
+            );
+            foreach (var (name, policyNames) in namedTargets.Append((Name: "", PolicyNames: null)))
+            {
+                var policy = ResolveResilience(resource, policyNames, defaults);
+                if (policy is not { HasRetry: false, HasTimeout: false, HasCircuitBreaker: false })
+                {
+                    yield return KeyValuePair.Create($"{kind}/{name}", policy);
+                }
+            }
         }
-        from target in (resource.Find("spec", "targets", kind.Key)?.Entries ?? [])
-            .Select(e => (Name: e.Key, Names: (YamlNode?)(e.Value["outbound"] ?? e.Value)))
-            .Append((Name: "", Names: null))
-        let policy = ResolveResilience(resource, target.Names, kind.Defaults)
-        where policy is not { HasRetry: false, HasTimeout: false, HasCircuitBreaker: false }
-        select KeyValuePair.Create($"{kind.Key}/{target.Name}", policy);
+    }
 
     /// <summary>
     /// Resolves each policy kind to the policy that a target names, or else to the most specific default. A retry policy without
@@ -137,40 +149,46 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
 
     private DaprComponent ReadComponent(YamlNode resource)
     {
-        var (name, spec) = (GetRedactedText(resource.Find("metadata", "name")), resource["spec"]);
-        var metadata = (spec?["metadata"]?.Items ?? [])
-            .Select(item => CreateSetting(GetRedactedText(item["name"]), item["value"], item))
-            .Concat(spec?["baseUrl"] is { } url ? [CreateSetting("baseUrl", url, url)] : []);
-        return DaprComponentFactory.Create(
+        var name = GetRedactedText(resource.Find("metadata", "name"));
+        var spec = resource["spec"];
+        var items = spec?["metadata"]?.Items ?? [];
+        var metadata = items.Select(item => CreateSetting(name, GetRedactedText(item["name"]), item["value"], item));
+        if (spec?["baseUrl"] is { } url)
+        {
+            metadata = metadata.Append(CreateSetting(name, "baseUrl", url, url));
+        }
+
+        var component = DaprComponentFactory.Create(
             name,
             GetRedactedText(spec?["type"]),
             [.. metadata],
             CreateEvidence(resource),
-            spec?["ignoreErrors"]?.BooleanValue == true
-        ) with
-        {
-            IsScoped = IsScoped(resource),
-        };
+            ignoresErrors: spec?["ignoreErrors"]?.BooleanValue == true
+        );
+        return component with { IsScoped = IsScoped(resource) };
+    }
 
-        Setting CreateSetting(string key, YamlNode? value, YamlNode item)
+    private Setting CreateSetting(string componentName, string key, YamlNode? value, YamlNode item)
+    {
+        var text = value?.Text ?? resolveReference(item);
+        Setting setting;
+        if (text is null)
         {
-            var setting = (value?.Text ?? resolveReference(item)) is { } text
-                ? SettingFactory.Create(
-                    key,
-                    DaprComponentFactory.ToDotNetAddress(text),
-                    [],
-                    isSecret: value is null,
-                    isPartial: value is EvaluatedScalar { Unknown: not null }
-                )
-                : SettingFactory.CreateUnknown(
-                    key,
-                    $"'{key}' of the component '{name}' is a secret that is not in the scanned files",
-                    []
-                );
-            return setting with
-            {
-                Evidence = [new(EvidenceLayer.Manifest, (value ?? item).At, $"{name}: {key} = {setting.Display}")],
-            };
+            var reason = $"'{key}' of the component '{componentName}' is a secret that is not in the scanned files";
+            setting = SettingFactory.CreateUnknown(key, reason, evidence: []);
         }
+        else
+        {
+            setting = SettingFactory.Create(
+                key,
+                DaprComponentFactory.ToDotNetAddress(text),
+                evidence: [],
+                isSecret: value is null,
+                isPartial: value is EvaluatedScalar { Unknown: not null }
+            );
+        }
+
+        var evidence = new Evidence(EvidenceLayer.Manifest, (value ?? item).At, $"{componentName}: {key} = {setting.Display}");
+        return setting with { Evidence = [evidence] };
     }
 }

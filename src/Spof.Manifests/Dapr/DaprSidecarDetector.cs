@@ -38,35 +38,38 @@ internal static class DaprSidecarDetector
 
         var resources = DaprResourceReader
             .ResourceKinds.SelectMany(objects.GetByKind)
-            .SelectMany(o => o.Variants.Prepend(o))
-            .Where(o =>
-                o.Namespace == source.Namespace
-                || o.Node.Find("metadata", "namespace") is null
-                || source.Node.Find("metadata", "namespace") is null
-            )
-            .GroupBy(
-                o => (o.Kind, o.Name),
-                (_, same) =>
-                    CloudRootModule
-                        .FindNearest(
-                            same.GroupBy(o => TargetsLocalhost(o.Node)).MinBy(g => g.Key)!,
-                            o => o.At.Path,
-                            source.At.Path
-                        )
-                        .MaxBy(o => o.Namespace == source.Namespace)!
-                        .Node
-            );
-        return new DaprResourceReader([.. resources], item =>
-            item["secretKeyRef"] is not { } secret
-                ? null
-                : values
-                    .GetValues("Secret", source.Namespace, secret["name"]?.Text ?? "")
-                    ?.FirstOrDefault(value => value.Key == (secret["key"] ?? secret["name"])!.Text)
-                    ?.Text
-        ).CreateSidecar(
-            annotations["dapr.io/app-id"]?.Text ?? source.Name,
-            new(EvidenceLayer.Manifest, enabled.At, "dapr.io/enabled")
-        );
+            .SelectMany(resource => resource.Variants.Prepend(resource))
+            .Where(resource => CanShareNamespace(resource, source))
+            .GroupBy(resource => (resource.Kind, resource.Name))
+            .Select(definitions => SelectDefinition(definitions, source).Node);
+        var reader = new DaprResourceReader([.. resources], item => FindSecretValue(item, source.Namespace, values));
+        var appId = annotations["dapr.io/app-id"]?.Text ?? source.Name;
+        return reader.CreateSidecar(appId, new(EvidenceLayer.Manifest, enabled.At, "dapr.io/enabled"));
+    }
+
+    private static bool CanShareNamespace(KubernetesObject resource, KubernetesObject source) =>
+        resource.Namespace == source.Namespace
+        || resource.Node.Find("metadata", "namespace") is null
+        || source.Node.Find("metadata", "namespace") is null;
+
+    private static KubernetesObject SelectDefinition(IEnumerable<KubernetesObject> definitions, KubernetesObject source)
+    {
+        // Definitions that target localhost are used only if there are no others.
+        var preferred = definitions.GroupBy(definition => TargetsLocalhost(definition.Node)).MinBy(group => group.Key)!;
+        var nearest = CloudRootModule.FindNearest(preferred, definition => definition.At.Path, source.At.Path);
+        return nearest.MaxBy(definition => definition.Namespace == source.Namespace)!;
+    }
+
+    private static string? FindSecretValue(YamlNode item, string ns, ConfigurationValueLookup values)
+    {
+        if (item["secretKeyRef"] is not { } reference)
+        {
+            return null;
+        }
+
+        var secretValues = values.GetValues("Secret", ns, reference["name"]?.Text ?? "");
+        var key = reference["key"] ?? reference["name"];
+        return secretValues?.FirstOrDefault(value => value.Key == key!.Text)?.Text;
     }
 
     /// <summary>

@@ -153,48 +153,54 @@ internal sealed class EvaluationContext(
         var unknownArguments = Array.FindAll(arguments, a =>
             (isShallow ? a.Unknown : Budget.SpendOnTraversal(a).FirstUnknown) is not null
         );
-        if (
-            unknownArguments is [{ Unknown.PossibleValues: [_, ..] options } unknownArgument]
-            && EvaluateOrNull(() =>
-                options
-                    .Select(o => InvokeFunction([.. arguments.Select(a => ReferenceEquals(a, unknownArgument) ? o : a)]))
-                    .Aggregate((a, b) => MergeBranches(unknownArgument, a, b))
-            )
-                is { } mergedResult
-        )
+        if (unknownArguments is [{ Unknown.PossibleValues: [_, ..] options } unknownArgument])
         {
-            return mergedResult with { At = unknownArgument.At };
-        }
-
-        var result = unknownArguments.Length == 0 ? InvokeFunction(arguments) : EvaluateOrNull(() => InvokeFunction(arguments));
-        if (unknownArguments is [var first, ..])
-        {
-            var reason = first.FirstUnknown!.Reason;
-            result =
-                result is not null && (result.IsList || result.IsObject || SymbolicValueTable.ContainsPlaceholder(result.Text))
-                    ? result with
-                    {
-                        Unknown = new(reason),
-                    }
-                    : symbols.GetOrCreateUnknown($"{name}({string.Join(',', arguments.Select(a => a.Text))}) {reason}", reason);
-        }
-
-        return result!.At is null && Array.Find(arguments, a => a.At is not null) is { } locatedArgument
-            ? result with
+            var mergedResult = EvaluateOrNull(() => InvokeForEachOption(unknownArgument, options));
+            if (mergedResult is not null)
             {
-                At = locatedArgument.At,
+                return mergedResult with { At = unknownArgument.At };
             }
-            : result;
+        }
+
+        var result = unknownArguments is [var first, ..] ? InvokeWithUnknownArgument(first) : InvokeFunction(arguments);
+        if (result.At is null && Array.Find(arguments, a => a.At is not null) is { } locatedArgument)
+        {
+            return result with { At = locatedArgument.At };
+        }
+
+        return result;
+
+        Value InvokeForEachOption(Value unknown, IEnumerable<Value> possibleValues)
+        {
+            var results = possibleValues.Select(option =>
+                InvokeFunction([.. arguments.Select(a => ReferenceEquals(a, unknown) ? option : a)])
+            );
+            return results.Aggregate((a, b) => MergeBranches(unknown, a, b));
+        }
+
+        Value InvokeWithUnknownArgument(Value unknown)
+        {
+            var partialResult = EvaluateOrNull(() => InvokeFunction(arguments));
+            var reason = unknown.FirstUnknown!.Reason;
+            if (partialResult is not null && HasKnownParts(partialResult))
+            {
+                return partialResult with { Unknown = new(reason) };
+            }
+
+            return symbols.GetOrCreateUnknown($"{FormatCall(arguments)} {reason}", reason);
+        }
+
+        static bool HasKnownParts(Value value) =>
+            value.IsList || value.IsObject || SymbolicValueTable.ContainsPlaceholder(value.Text);
+
+        string FormatCall(Value[] actualArguments) => $"{name}({string.Join(',', actualArguments.Select(a => a.Text))})";
 
         Value InvokeFunction(Value[] actualArguments)
         {
             try
             {
                 var computed = Secrets.InvokeWithSecrets(actualArguments, function, isShallow)
-                    ?? symbols.GetOrCreateUnknown(
-                        $"{name}({string.Join(',', actualArguments.Select(a => a.Text))})",
-                        $"the function '{name}' is not evaluated"
-                    );
+                    ?? symbols.GetOrCreateUnknown(FormatCall(actualArguments), $"the function '{name}' is not evaluated");
                 Budget.SpendOnText((computed.Data as string)?.Length ?? 0);
                 Budget.Spend((computed.Data as System.Collections.ICollection)?.Count ?? 0);
                 return computed;

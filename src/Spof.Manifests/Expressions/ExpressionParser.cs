@@ -108,10 +108,17 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
     protected void SkipPast(string end) =>
         Index = RemainingText.IndexOf(end) is >= 0 and var found ? Index + found + end.Length : Text.Length;
 
-    protected bool IsNextToken(string token) =>
-        Peek() == token[0]
-        && RemainingText.StartsWith(token)
-        && !(char.IsLetter(token[0]) && RemainingText.Length > token.Length && IsIdentifierChar(RemainingText[token.Length]));
+    protected bool IsNextToken(string token)
+    {
+        if (Peek() != token[0] || !RemainingText.StartsWith(token))
+        {
+            return false;
+        }
+
+        var isPrefixOfIdentifier =
+            char.IsLetter(token[0]) && RemainingText.Length > token.Length && IsIdentifierChar(RemainingText[token.Length]);
+        return !isPrefixOfIdentifier;
+    }
 
     protected bool TryConsume(string token) => IsNextToken(token) && TryConsumeAdjacent(token);
 

@@ -44,8 +44,16 @@ internal sealed class LazyObject(EvaluationContext evaluation, StringComparer? n
         return this;
     }
 
-    public Value? Find(string name) =>
-        this[name] is var own && own is null or { IsNull: true } && FallbackResolver is not null ? FallbackResolver(name) : own;
+    public Value? Find(string name)
+    {
+        var own = this[name];
+        if (own is null or { IsNull: true } && FallbackResolver is not null)
+        {
+            return FallbackResolver(name);
+        }
+
+        return own;
+    }
 
     private sealed class LazyMember(SourcePosition? at)
     {

@@ -45,17 +45,18 @@ internal sealed partial class SymbolicValueTable
         GetOrAddValue($"{resource} {attribute}", new(attribute, reason, resource));
 
     /// <summary>Returns the unknown value of an attribute or item of another unknown value.</summary>
-    public Value GetUnknownMember(Value unknown, string? key) =>
-        GetSingleSymbol(unknown) is { ResourceKey: { } resource } symbol
-            ? GetResourceAttribute(resource, key ?? "", symbol.Reason)
-            : GetOrCreateUnknown(
-                $"{unknown.Text}.{key} {unknown.Unknown!.Reason}",
-                unknown.Unknown.Reason,
-                GetSingleSymbol(unknown)?.Label ?? ""
-            ) with
-            {
-                At = unknown.At,
-            };
+    public Value GetUnknownMember(Value unknown, string? key)
+    {
+        var symbol = GetSingleSymbol(unknown);
+        if (symbol is { ResourceKey: { } resource })
+        {
+            return GetResourceAttribute(resource, key ?? "", symbol.Reason);
+        }
+
+        var reason = unknown.Unknown!.Reason;
+        var member = GetOrCreateUnknown($"{unknown.Text}.{key} {reason}", reason, symbol?.Label ?? "");
+        return member with { At = unknown.At };
+    }
 
     /// <summary>Returns the symbol if a value is exactly one placeholder of an unknown; otherwise, null.</summary>
     public SymbolicValue? GetSingleSymbol(Value value) =>

@@ -105,8 +105,12 @@ internal sealed class ConfigurationValueLookup(KubernetesObjectSet objects)
         }
 
         var bytes = new byte[scalar.Value.Length];
-        return Convert.TryFromBase64String(scalar.Value, bytes, out var length) && !bytes.AsSpan(0, length).Contains((byte)0)
-            ? Encoding.UTF8.GetString(bytes, 0, length)
-            : null;
+        if (!Convert.TryFromBase64String(scalar.Value, bytes, out var length))
+        {
+            return null;
+        }
+
+        var isBinary = bytes.AsSpan(0, length).Contains((byte)0);
+        return isBinary ? null : Encoding.UTF8.GetString(bytes, 0, length);
     }
 }

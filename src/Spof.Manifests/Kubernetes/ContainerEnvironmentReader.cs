@@ -42,14 +42,13 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
             return null;
         }
 
-        return found is { IsSecret: false, Text: { } text }
-            ? new EnvFiles.EnvVariable(name, text, null, found.Evidence[0])
-            : new EnvFiles.EnvVariable(
-                name,
-                $"${{{name}}}",
-                $"the value of {name} is not in the scanned files",
-                found.Evidence[0]
-            );
+        if (found is { IsSecret: false, Text: { } text })
+        {
+            return new EnvFiles.EnvVariable(name, text, UnknownReason: null, found.Evidence[0]);
+        }
+
+        var unknownReason = $"the value of {name} is not in the scanned files";
+        return new EnvFiles.EnvVariable(name, $"${{{name}}}", unknownReason, found.Evidence[0]);
     }
 
     private static Setting ToSetting(string name, ContainerVariable variable)
@@ -171,14 +170,15 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
         var lastClose = text.LastIndexOf(')');
         for (var i = 0; i < text.Length && result.Length <= ComposedValueLimits.MaxLength; i++)
         {
-            var close = text[i] == '$' && i + 1 < lastClose && text[i + 1] == '(' ? text.IndexOf(')', i) : -1;
+            var startsReference = text[i] == '$' && i + 1 < lastClose && text[i + 1] == '(';
             if (text.AsSpan(i).StartsWith("$$", StringComparison.Ordinal))
             {
                 result.Append('$');
                 i++;
             }
-            else if (close > 0)
+            else if (startsReference)
             {
+                var close = text.IndexOf(')', i);
                 var name = text[(i + 2)..close];
                 var known = _variables.GetValueOrDefault(name);
                 isSecret |= known?.IsSecret ?? false;

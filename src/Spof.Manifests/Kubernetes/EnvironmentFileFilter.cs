@@ -73,12 +73,16 @@ internal sealed class EnvironmentFileFilter
         select (kind, name);
 
     /// <summary>Returns the items of a List object recursively, or the document itself if it is not a list.</summary>
-    private static IEnumerable<YamlNode> FlattenLists(YamlNode document) =>
-        document["items"] is YamlSequence items
-        && document["kind"]?.Text is { } kind
-        && kind.EndsWith("List", StringComparison.Ordinal)
-            ? items.Items.SelectMany(FlattenLists)
-            : [document];
+    private static IEnumerable<YamlNode> FlattenLists(YamlNode document)
+    {
+        if (document["items"] is not YamlSequence items)
+        {
+            return [document];
+        }
+
+        var isList = document["kind"]?.Text?.EndsWith("List", StringComparison.Ordinal) == true;
+        return isList ? items.Items.SelectMany(FlattenLists) : [document];
+    }
 
     /// <summary>Determines whether a folder is the requested environment or, failing that, the closest to production.</summary>
     private bool IsSelectedEnvironment(string folder, HashSet<string> folders)

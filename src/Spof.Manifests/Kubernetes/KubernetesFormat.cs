@@ -19,14 +19,20 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     public bool IsCandidate(string path) =>
         (ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path)) && !KustomizeBuilder.IsKustomization(path);
 
-    public bool CanRead(ManifestFile file) =>
-        file.Text.Contains("apiVersion", StringComparison.Ordinal)
-        && file.Text.Contains("kind", StringComparison.Ordinal)
-        && !TemplateMarkup.IsUnrendered(file)
-        && (
-            file.Yaml.Documents.Any(d => KubernetesKindCatalog.IsValidObjectHeader(d["apiVersion"]?.Text, d["kind"]?.Text))
-            || MalformedManifestDetector.IsMalformedManifest(file)
+    public bool CanRead(ManifestFile file)
+    {
+        var mentionsHeaderKeys =
+            file.Text.Contains("apiVersion", StringComparison.Ordinal) && file.Text.Contains("kind", StringComparison.Ordinal);
+        if (!mentionsHeaderKeys || TemplateMarkup.IsUnrendered(file))
+        {
+            return false;
+        }
+
+        var hasValidObject = file.Yaml.Documents.Any(d =>
+            KubernetesKindCatalog.IsValidObjectHeader(d["apiVersion"]?.Text, d["kind"]?.Text)
         );
+        return hasValidObject || MalformedManifestDetector.IsMalformedManifest(file);
+    }
 
     public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
     {
@@ -115,12 +121,16 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             );
 
     /// <summary>Returns the test or example folder that contains a path, or an empty string for a product file.</summary>
-    private static string GetTestOrExampleFolder(string path, ManifestScanContext reading) =>
-        NonProductFolders.GetPurpose(path) is FolderPurpose.Example or FolderPurpose.Test
-        && NonProductFolders.GetOutermostFolder(path) is var folder
-        && !folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase)
-            ? folder
-            : "";
+    private static string GetTestOrExampleFolder(string path, ManifestScanContext reading)
+    {
+        if (NonProductFolders.GetPurpose(path) is not (FolderPurpose.Example or FolderPurpose.Test))
+        {
+            return "";
+        }
+
+        var folder = NonProductFolders.GetOutermostFolder(path);
+        return folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase) ? "" : folder;
+    }
 
     private void ReadTarget(ClusterContent content, ManifestScanContext reading)
     {

@@ -142,11 +142,18 @@ internal static class KubernetesKindCatalog
     public static bool IsClusterScoped(string kind) => ClusterScopedKinds.Contains(kind);
 
     /// <summary>Determines whether the apiVersion is like "v1" or "group/version" and the kind is capitalized or known.</summary>
-    public static bool IsValidObjectHeader(string? apiVersion, string? kind) =>
-        apiVersion is not null
-        && kind is { Length: > 0 }
-        && (char.IsAsciiLetterUpper(kind[0]) || OperatorCatalog.BuiltIn.Find(GetApiGroup(apiVersion), kind) is not null)
-        && (apiVersion.Contains('/', StringComparison.Ordinal) || apiVersion is ['v', >= '0' and <= '9', ..]);
+    public static bool IsValidObjectHeader(string? apiVersion, string? kind)
+    {
+        if (apiVersion is null || string.IsNullOrEmpty(kind))
+        {
+            return false;
+        }
+
+        var isValidKind =
+            char.IsAsciiLetterUpper(kind[0]) || OperatorCatalog.BuiltIn.Find(GetApiGroup(apiVersion), kind) is not null;
+        var isValidVersion = apiVersion.Contains('/', StringComparison.Ordinal) || apiVersion is ['v', >= '0' and <= '9', ..];
+        return isValidKind && isValidVersion;
+    }
 
     public static string GetApiGroup(string apiVersion) =>
         apiVersion.IndexOf('/', StringComparison.Ordinal) is > 0 and var slash ? apiVersion[..slash] : "";

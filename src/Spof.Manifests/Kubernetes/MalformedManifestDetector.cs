@@ -20,26 +20,23 @@ internal static class MalformedManifestDetector
     /// <summary>Returns a gap for a document that looks like a workload but lacks a valid apiVersion and kind, or null.</summary>
     public static Gap? FindMissingHeaderGap(ManifestFile file)
     {
-        foreach (var document in file.Yaml.Documents)
+        if (file.Yaml.Documents.FirstOrDefault(IsWorkloadLike) is not { } document)
         {
-            var isObject =
-                document.Find("metadata", "name") is not null
-                && document["spec"] is YamlMapping spec
-                && (
-                    document["kind"]?.Text is { } kind && KubernetesObjectReader.IsControllerKind(kind)
-                    || spec.Find("template", "spec", "containers") is YamlSequence
-                );
-            if (isObject)
-            {
-                return new Gap(
-                    document.At,
-                    "Kubernetes: an object without a valid apiVersion and kind is not read",
-                    GapKind.Error
-                );
-            }
+            return null;
         }
 
-        return null;
+        return new Gap(document.At, "Kubernetes: an object without a valid apiVersion and kind is not read", GapKind.Error);
+    }
+
+    private static bool IsWorkloadLike(YamlNode document)
+    {
+        if (document.Find("metadata", "name") is null || document["spec"] is not YamlMapping spec)
+        {
+            return false;
+        }
+
+        var hasControllerKind = document["kind"]?.Text is { } kind && KubernetesObjectReader.IsControllerKind(kind);
+        return hasControllerKind || spec.Find("template", "spec", "containers") is YamlSequence;
     }
 
     /// <summary>Determines whether a key starts a line in YAML, or appears in quotes anywhere in JSON.</summary>

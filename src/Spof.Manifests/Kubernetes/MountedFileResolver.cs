@@ -69,18 +69,23 @@ internal sealed class MountedFileResolver(ConfigurationValueLookup configuration
                 {
                     yield return new MissingFile(path, $"{kind} '{name}' is missing", mount.At, kind == "Secret");
                 }
-                else if (
-                    volume["projected"] is null
-                    && mount["subPath"]?.Text is { } file
-                    && file.IndexOf('/') < 0
-                    && reference["items"] is null
-                    && values.All(v => v.Key != file)
-                )
+                else if (FindSubPathKey(volume, mount, reference) is { } key && values.All(value => value.Key != key))
                 {
-                    yield return new MissingFile(path, $"{kind} '{name}' has no key '{file}'", mount.At, kind == "Secret");
+                    yield return new MissingFile(path, $"{kind} '{name}' has no key '{key}'", mount.At, kind == "Secret");
                 }
             }
         }
+    }
+
+    /// <summary>Returns the <c>subPath</c> of a mount if it directly names a key of the volume source; otherwise, null.</summary>
+    private static string? FindSubPathKey(YamlNode volume, YamlNode mount, YamlNode reference)
+    {
+        if (volume["projected"] is not null || reference["items"] is not null)
+        {
+            return null;
+        }
+
+        return mount["subPath"]?.Text is { } subPath && !subPath.Contains('/') ? subPath : null;
     }
 
     private static bool IsCreatedByPlatform(string name) => name is "kube-root-ca.crt" or "openshift-service-ca.crt";

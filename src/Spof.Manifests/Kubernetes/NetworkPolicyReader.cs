@@ -64,11 +64,14 @@ internal sealed class NetworkPolicyReader(KubernetesObjectSet objects, PodIndex 
     )
     {
         var types = policy.Spec?["policyTypes"]?.Items;
-        return types is { Count: > 0 } && types.All(t => t.Text != direction)
-            ? []
-            : (policy.Spec?[direction.ToLowerInvariant()]?.Items ?? [])
-                .SelectMany(r => r[peersKey]?.Items ?? [])
-                .Select(p => (peersKey == "from", p));
+        if (types is { Count: > 0 } && types.All(type => type.Text != direction))
+        {
+            return [];
+        }
+
+        var rules = policy.Spec?[direction.ToLowerInvariant()]?.Items ?? [];
+        var isCaller = peersKey == "from";
+        return rules.SelectMany(rule => rule[peersKey]?.Items ?? []).Select(peer => (isCaller, peer));
     }
 
     private void AddAllowedTraffic(KubernetesObject policy, YamlNode peer, (string From, string To) pair)

@@ -180,17 +180,22 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         return (Count.FromExact((int)count), at);
     }
 
-    // With dataDurability "preferred", the operator lowers the number while standbys are unavailable. With standbyNamesPre or
-    // standbyNamesPost, standbys outside the cluster also count. In both cases no fixed requirement is known.
     private static (int Standbys, Evidence At)? ReadSynchronousStandbys(KubernetesObject resource, string path)
     {
-        if (
-            resource.Spec?.Find(path.Split('/')) is not { } synchronous
-            || synchronous["number"] is not { IntegerValue: > 0 and var number } at
-            || synchronous["dataDurability"]?.Text == "preferred"
-            || synchronous["standbyNamesPre"]?.Items.Count > 0
-            || synchronous["standbyNamesPost"]?.Items.Count > 0
-        )
+        var synchronous = resource.Spec?.Find(path.Split('/'));
+        if (synchronous?["number"] is not { IntegerValue: > 0 and var number } at)
+        {
+            return null;
+        }
+
+        // With dataDurability "preferred", the operator lowers the number while standbys are unavailable.
+        if (synchronous["dataDurability"]?.Text == "preferred")
+        {
+            return null;
+        }
+
+        // With standbyNamesPre or standbyNamesPost, standbys outside the cluster also count, so no fixed requirement is known.
+        if (synchronous["standbyNamesPre"]?.Items.Count > 0 || synchronous["standbyNamesPost"]?.Items.Count > 0)
         {
             return null;
         }

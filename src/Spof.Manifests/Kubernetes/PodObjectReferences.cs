@@ -49,13 +49,21 @@ internal static class PodObjectReferences
             objects.Find(reference.Kind, ns, reference.Name) is not null
             || (reference.Kind == SecretKind && objects.IsGeneratedSecret(ns, reference.Name));
 
-        // An object without any keys is assumed to be a placeholder that is populated later.
-        string? FindMissingKey(PodObjectReference reference) =>
-            reference.Source["key"]?.Text is { } key
-            && values.GetValues(reference.Kind, ns, reference.Name) is [_, ..] declared
-            && declared.All(value => value.Key != key)
-                ? key
-                : null;
+        string? FindMissingKey(PodObjectReference reference)
+        {
+            if (reference.Source["key"]?.Text is not { } key)
+            {
+                return null;
+            }
+
+            // An object without any keys is assumed to be a placeholder that is populated later.
+            if (values.GetValues(reference.Kind, ns, reference.Name) is not [_, ..] declared)
+            {
+                return null;
+            }
+
+            return declared.Any(value => value.Key == key) ? null : key;
+        }
     }
 
     private static IEnumerable<PodObjectReference> GetReferences(

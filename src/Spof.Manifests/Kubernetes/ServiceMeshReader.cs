@@ -134,40 +134,16 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
     /// </summary>
     private void ReadServiceProfile(KubernetesObject profile, KubernetesObject service)
     {
-        var retries = double.TryParse(
-            profile.Spec?.Find("retryBudget", "retryRatio")?.Text,
-            CultureInfo.InvariantCulture,
-            out var ratio
-        )
+        var retryRatio = profile.Spec?.Find("retryBudget", "retryRatio")?.Text;
+        var retries = double.TryParse(retryRatio, CultureInfo.InvariantCulture, out var ratio)
             ? (int)Math.Clamp(Math.Round(ratio), 0, 1000)
             : 0;
-        ImmutableArray<BackendDeclaration> backends =
-        [
-            .. (profile.Spec?["dstOverrides"]?.Items ?? [])
-                .Where(d => d["weight"]?.Text is not ("0" or "0m"))
-                .Select(d =>
-                    IngressReader.CreateServiceBackend(
-                        objects,
-                        d["authority"]?.Text?.Split(':')[0].TrimEnd('.') ?? "",
-                        service.Namespace,
-                        null,
-                        d.At
-                    )
-                )
-                .DefaultIfEmpty(IngressReader.CreateServiceBackend(objects, service.Name, service.Namespace, null, profile.At)),
-        ];
+        var backends = ReadProfileBackends(profile, service);
         foreach (var route in (profile.Spec?["routes"]?.Items ?? []).Append<YamlNode?>(null))
         {
-            var path = Redaction.RedactPath(
-                string.Concat(
-                    (route?.Find("condition", "pathRegex")?.Text ?? "/").TrimStart('^').TakeWhile(c => !@".*+?[({|\$".Contains(c))
-                )
-            );
-            var (isRetried, seconds) = (
-                route?["isRetryable"]?.Text == "true",
-                ProxyDurationParser.ParseSeconds(route?["timeout"]?.Text)
-            );
-            var attempts = isRetried ? retries + 1 : 1;
+            var pathRegex = route?.Find("condition", "pathRegex")?.Text ?? "/";
+            var literalPrefix = string.Concat(pathRegex.TrimStart('^').TakeWhile(c => !@".*+?[({|\$".Contains(c)));
+            var path = Redaction.RedactPath(literalPrefix);
             Routes.Add(
                 new RouteDeclaration
                 {
@@ -177,19 +153,40 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                     InterceptedNameId = service.Id,
                     Backends = backends,
                     IsSplit = backends.Length > 1,
-                    BackendResilience =
-                        !isRetried && seconds is null
-                            ? null
-                            : ProxyResilience.Create(
-                                seconds,
-                                attempts,
-                                null,
-                                [ProxyResilience.CreateEvidence(route!.At, "retries and timeout of the route")],
-                                seconds
-                            ),
+                    BackendResilience = ReadLinkerdResilience(route, retries),
                 }
             );
         }
+    }
+
+    private ImmutableArray<BackendDeclaration> ReadProfileBackends(KubernetesObject profile, KubernetesObject service)
+    {
+        var defaultBackend = IngressReader.CreateServiceBackend(objects, service.Name, service.Namespace, port: null, profile.At);
+        var destinations = profile.Spec?["dstOverrides"]?.Items ?? [];
+        var backends = destinations
+            .Where(destination => destination["weight"]?.Text is not ("0" or "0m"))
+            .Select(CreateOverrideBackend);
+        return [.. backends.DefaultIfEmpty(defaultBackend)];
+
+        BackendDeclaration CreateOverrideBackend(YamlNode destination)
+        {
+            var host = destination["authority"]?.Text?.Split(':')[0].TrimEnd('.') ?? "";
+            return IngressReader.CreateServiceBackend(objects, host, service.Namespace, port: null, destination.At);
+        }
+    }
+
+    private static Resilience? ReadLinkerdResilience(YamlNode? route, int retries)
+    {
+        var isRetried = route?["isRetryable"]?.Text == "true";
+        var seconds = ProxyDurationParser.ParseSeconds(route?["timeout"]?.Text);
+        if (!isRetried && seconds is null)
+        {
+            return null;
+        }
+
+        var attempts = isRetried ? retries + 1 : 1;
+        var evidence = ProxyResilience.CreateEvidence(route!.At, "retries and timeout of the route");
+        return ProxyResilience.Create(seconds, attempts, defaultTimeoutName: null, [evidence], totalSeconds: seconds);
     }
 
     private void ReadVirtualService(KubernetesObject service)
@@ -247,16 +244,20 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
         }
     }
 
-    private static Resilience? ReadIstioResilience(YamlNode rule) =>
-        (rule["retries"] ?? rule["timeout"]) is not { } setting
-            ? null
-            : ProxyResilience.Create(
-                ProxyDurationParser.ParseSeconds((rule.Find("retries", "perTryTimeout") ?? rule["timeout"])?.Text),
-                (rule.Find("retries", "attempts")?.IntegerValue ?? DefaultIstioRetries) + 1,
-                null,
-                [ProxyResilience.CreateEvidence(setting.At, "retries and timeout of the route")],
-                ProxyDurationParser.ParseSeconds(rule["timeout"]?.Text)
-            );
+    private static Resilience? ReadIstioResilience(YamlNode rule)
+    {
+        if ((rule["retries"] ?? rule["timeout"]) is not { } setting)
+        {
+            return null;
+        }
+
+        var attemptTimeout = rule.Find("retries", "perTryTimeout") ?? rule["timeout"];
+        var attemptSeconds = ProxyDurationParser.ParseSeconds(attemptTimeout?.Text);
+        var retries = rule.Find("retries", "attempts")?.IntegerValue ?? DefaultIstioRetries;
+        var evidence = ProxyResilience.CreateEvidence(setting.At, "retries and timeout of the route");
+        var totalSeconds = ProxyDurationParser.ParseSeconds(rule["timeout"]?.Text);
+        return ProxyResilience.Create(attemptSeconds, retries + 1, defaultTimeoutName: null, [evidence], totalSeconds);
+    }
 
     private BackendDeclaration ReadIstioDestination(YamlNode destination, string ns)
     {

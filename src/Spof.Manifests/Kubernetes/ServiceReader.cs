@@ -168,22 +168,27 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
         if (selector.Count == 0)
         {
             // For a Service without a selector, Patroni writes the leader's address into the Endpoints named after its scope.
-            return (
-                [.. pods.GetWorkloadsInNamespace(service.Namespace).Where(w => GetPatroniLeaderServiceName(w) == service.Name)],
-                AccessModes.Both
-            );
+            var members = pods.GetWorkloadsInNamespace(service.Namespace)
+                .Where(w => GetPatroniLeaderServiceName(w) == service.Name);
+            return ([.. members], AccessModes.Both);
         }
 
         // Patroni adds the role label to its pods at run time, so the label is in the selector but not in the pod template.
-        var found = (
-            from role in selector
-            from workload in pods.FindByLabels(service.Namespace, selector.Where(e => e.Key != role.Key).ToList())
-            where
-                GetPatroniScope(workload) is not null
-                && workload.Containers.Any(c => PatroniClusters.GetRoleLabelName(c.View) == role.Key)
-            select (Role: role.Value.Text, Workload: workload)
-        ).ToList();
-        return ([.. found.Select(f => f.Workload)], found is [{ Role: "replica" }, ..] ? AccessModes.Read : AccessModes.Both);
+        var found = new List<(string? Role, ParsedWorkload Workload)>();
+        foreach (var role in selector)
+        {
+            var otherLabels = selector.Where(label => label.Key != role.Key).ToList();
+            var workloads = pods.FindByLabels(service.Namespace, otherLabels)
+                .Where(workload => UsesPatroniRoleLabel(workload, role.Key));
+            found.AddRange(workloads.Select(workload => (role.Value.Text, workload)));
+        }
+
+        var access = found is [{ Role: "replica" }, ..] ? AccessModes.Read : AccessModes.Both;
+        return ([.. found.Select(member => member.Workload)], access);
+
+        bool UsesPatroniRoleLabel(ParsedWorkload workload, string labelName) =>
+            GetPatroniScope(workload) is not null
+            && workload.Containers.Any(c => PatroniClusters.GetRoleLabelName(c.View) == labelName);
     }
 
     // Citus groups share one scope and are distinguished by their group number.
@@ -200,13 +205,16 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
     private static string? GetEnvironmentVariable(ParsedWorkload workload, string name) =>
         workload.Containers.Select(c => c.View.GetVariableValue(name)).FirstOrDefault(s => s is not null);
 
-    private static EndpointAddress? ReadExternalName(KubernetesObject service) =>
-        service.Spec?["externalName"]?.Text is { Length: > 0 } host
-            ? new EndpointAddress(
-                host.TrimEnd('.').ToLowerInvariant(),
-                service.Spec["ports"]?.Items.FirstOrDefault()?["port"]?.IntegerValue
-            )
-            : null;
+    private static EndpointAddress? ReadExternalName(KubernetesObject service)
+    {
+        if (service.Spec?["externalName"]?.Text is not { Length: > 0 } host)
+        {
+            return null;
+        }
+
+        var port = service.Spec["ports"]?.Items.FirstOrDefault()?["port"]?.IntegerValue;
+        return new EndpointAddress(host.TrimEnd('.').ToLowerInvariant(), port);
+    }
 
     private EndpointAddress? ReadFirstEndpointAddress(KubernetesObject service)
     {

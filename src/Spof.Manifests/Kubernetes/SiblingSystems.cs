@@ -57,12 +57,18 @@ internal static class SiblingSystems
             index++;
         }
 
-        return
-            index + 1 < foldersA.Length
-            && index < foldersB.Length
-            && foldersA.AsSpan(index + 1).SequenceEqual(foldersB.AsSpan(index + 1))
-            ? (string.Join('/', foldersA[..(index + 1)]), string.Join('/', foldersB[..(index + 1)]))
-            : null;
+        var next = index + 1;
+        if (next >= foldersA.Length || index >= foldersB.Length)
+        {
+            return null;
+        }
+
+        if (!foldersA.AsSpan(next).SequenceEqual(foldersB.AsSpan(next)))
+        {
+            return null;
+        }
+
+        return (string.Join('/', foldersA[..next]), string.Join('/', foldersB[..next]));
     }
 
     private static string FindContainingFolder(string path, HashSet<string> folders)

@@ -77,12 +77,18 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
     {
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
         {
-            if (
-                volume.Find("persistentVolumeClaim", "claimName")?.Text is { } name
-                && objects.Find("PersistentVolumeClaim", ns, name) is { } claim
-                && claim.Spec?["accessModes"] is { Items: { Count: > 0 } modes } at
-                && modes.All(m => m.Text is "ReadWriteOnce" or "ReadWriteOncePod")
-            )
+            if (volume.Find("persistentVolumeClaim", "claimName")?.Text is not { } name)
+            {
+                continue;
+            }
+
+            var claim = objects.Find("PersistentVolumeClaim", ns, name);
+            if (claim?.Spec?["accessModes"] is not { Items: { Count: > 0 } modes } at)
+            {
+                continue;
+            }
+
+            if (modes.All(mode => mode.Text is "ReadWriteOnce" or "ReadWriteOncePod"))
             {
                 return CreateEvidence(at.At, $"PersistentVolumeClaim {name}, accessModes: {modes[0].Text}");
             }
@@ -172,12 +178,17 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
         return candidates.Count > 0 && candidates.TrueForAll(IsHostLocal) ? VolumeKind.Host : VolumeKind.Claim;
     }
 
-    private static bool CanBindToClaim(KubernetesObject volume, string? storageClass, KubernetesObject? claim) =>
-        volume.Spec?["claimRef"] is { } reference
-            ? claim is not null
-                && reference["name"]?.Text == claim.Name
-                && (reference["namespace"]?.Text ?? "default") == claim.Namespace
-            : storageClass is not null && (volume.Spec?["storageClassName"]?.Text ?? "") == storageClass;
+    private static bool CanBindToClaim(KubernetesObject volume, string? storageClass, KubernetesObject? claim)
+    {
+        if (volume.Spec?["claimRef"] is { } reference)
+        {
+            var referencedNamespace = reference["namespace"]?.Text ?? "default";
+            return claim is not null && reference["name"]?.Text == claim.Name && referencedNamespace == claim.Namespace;
+        }
+
+        var volumeStorageClass = volume.Spec?["storageClassName"]?.Text ?? "";
+        return volumeStorageClass == storageClass;
+    }
 
     private static bool IsHostLocal(KubernetesObject volume) =>
         volume.Spec?["hostPath"] is not null || volume.Spec?["local"] is not null;

@@ -207,10 +207,16 @@ internal sealed class WorkloadReader(
         };
 
     /// <summary>Returns the Deployment that an Argo Rollout replaces through <c>workloadRef</c>, or null.</summary>
-    private KubernetesObject? FindReferencedWorkload(KubernetesObject rollout) =>
-        rollout.Spec?["workloadRef"] is { } reference && reference["name"]?.Text is { } name
-            ? objects.Find(reference["kind"]?.Text ?? "Deployment", rollout.Namespace, name)
-            : null;
+    private KubernetesObject? FindReferencedWorkload(KubernetesObject rollout)
+    {
+        var reference = rollout.Spec?["workloadRef"];
+        if (reference?["name"]?.Text is not { } name)
+        {
+            return null;
+        }
+
+        return objects.Find(reference["kind"]?.Text ?? "Deployment", rollout.Namespace, name);
+    }
 
     private (YamlNode? Metadata, YamlNode? Spec) GetPodTemplate(KubernetesObject source)
     {

@@ -9,26 +9,36 @@ public static class BackstageCatalog
     public static (IReadOnlyList<BackstageEntity> Entities, IReadOnlyList<Gap> Gaps) Read(string path, string text)
     {
         var file = YamlReader.Read(path, text);
-        var entities =
-            from document in file.Documents
-            where document["apiVersion"]?.Text?.StartsWith("backstage.io/", StringComparison.Ordinal) == true
-            let kind = document["kind"]?.Text?.ToLowerInvariant()
-            let name = document.Find("metadata", "name")
-            where kind is not null && name?.Text is not null
-            let space = document.Find("metadata", "namespace")?.Text ?? "default"
-            let spec = document["spec"]
-            select new BackstageEntity(
-                kind,
-                name.Text!,
-                spec?["owner"]?.Text,
-                [NormalizeReference(name.Text!, kind, space), .. NormalizeReferences(spec?["providesApis"], "api", space)],
-                [
-                    .. NormalizeReferences(spec?["consumesApis"], "api", space),
-                    .. NormalizeReferences(spec?["dependsOn"], "component", space),
-                ],
-                name.At
-            );
+        var entities = file.Documents.Select(ReadEntity).OfType<BackstageEntity>();
         return ([.. entities], [.. file.Errors.Select(e => e.ToGap())]);
+    }
+
+    private static BackstageEntity? ReadEntity(YamlNode document)
+    {
+        if (document["apiVersion"]?.Text?.StartsWith("backstage.io/", StringComparison.Ordinal) != true)
+        {
+            return null;
+        }
+
+        var kind = document["kind"]?.Text?.ToLowerInvariant();
+        if (kind is null || document.Find("metadata", "name") is not { Text: { } name } nameNode)
+        {
+            return null;
+        }
+
+        var ns = document.Find("metadata", "namespace")?.Text ?? "default";
+        var spec = document["spec"];
+        var providedApis = NormalizeReferences(spec?["providesApis"], "api", ns);
+        var consumedApis = NormalizeReferences(spec?["consumesApis"], "api", ns);
+        var dependencies = NormalizeReferences(spec?["dependsOn"], "component", ns);
+        return new BackstageEntity(
+            kind,
+            name,
+            spec?["owner"]?.Text,
+            Provides: [NormalizeReference(name, kind, ns), .. providedApis],
+            Needs: [.. consumedApis, .. dependencies],
+            nameNode.At
+        );
     }
 
     private static IEnumerable<string> NormalizeReferences(YamlNode? list, string defaultKind, string defaultNamespace) =>

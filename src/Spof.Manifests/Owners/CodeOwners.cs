@@ -15,16 +15,13 @@ public sealed class CodeOwners
         {
             // A GitLab section can specify default owners for its patterns.
             var isSection = line is ['[', ..] or ['^', '[', ..];
-            var words = (isSection ? "[] " + line[(line.LastIndexOf(']') + 1)..] : line)
-                .Replace("\\ ", "\0", StringComparison.Ordinal)
+            var rule = isSection ? "[] " + line[(line.LastIndexOf(']') + 1)..] : line;
+
+            // A null character stands in for an escaped space while the line is split.
+            var words = rule.Replace("\\ ", "\0", StringComparison.Ordinal)
                 .Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
-            var owners = string.Join(
-                ' ',
-                words.Skip(1).TakeWhile(word => !word.StartsWith('#')).Where(word => word.Contains('@'))
-            )
-                is { Length: > 0 } named
-                ? named
-                : null;
+            var ownerNames = words.Skip(1).TakeWhile(word => !word.StartsWith('#')).Where(word => word.Contains('@')).ToList();
+            var owners = ownerNames.Count > 0 ? string.Join(' ', ownerNames) : null;
             if (isSection)
             {
                 sectionOwners = owners;
@@ -32,13 +29,9 @@ public sealed class CodeOwners
             else
             {
                 var pattern = words[0].Replace('\0', ' ');
-                _rules.Add(
-                    (
-                        pattern.Split('*', '?', '/').MaxBy(word => word.Length)!,
-                        new(() => new(ToGlobPatterns(pattern))),
-                        owners ?? sectionOwners
-                    )
-                );
+                var longestLiteral = pattern.Split('*', '?', '/').MaxBy(word => word.Length)!;
+                var globs = new Lazy<PathGlobSet>(() => new(ToGlobPatterns(pattern)));
+                _rules.Add((longestLiteral, globs, owners ?? sectionOwners));
             }
         }
     }

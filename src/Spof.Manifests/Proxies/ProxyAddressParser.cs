@@ -52,13 +52,18 @@ internal static class ProxyAddressParser
     {
         if (authority.StartsWith("[") && authority.IndexOf(']') is > 0 and var close)
         {
-            return (authority[1..close].ToString(), close + 2 < authority.Length ? ParsePort(authority[(close + 2)..]) : null);
+            var port = close + 2 < authority.Length ? ParsePort(authority[(close + 2)..]) : null;
+            return (authority[1..close].ToString(), port);
         }
 
         var colon = authority.LastIndexOf(':');
-        return colon < 0 || authority.IndexOf(':') != colon
-            ? (authority.ToString(), null)
-            : (authority[..colon].ToString(), ParsePort(authority[(colon + 1)..]));
+        var hasSingleColon = colon >= 0 && authority.IndexOf(':') == colon;
+        if (!hasSingleColon)
+        {
+            return (authority.ToString(), null);
+        }
+
+        return (authority[..colon].ToString(), ParsePort(authority[(colon + 1)..]));
     }
 
     private static int? ParsePort(ReadOnlySpan<char> digits) =>

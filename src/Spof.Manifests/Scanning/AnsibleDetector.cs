@@ -24,14 +24,25 @@ internal static class AnsibleDetector
         var isRoleFile =
             file.Folder.EndsWith("/tasks", StringComparison.Ordinal)
             || file.Folder.EndsWith("/handlers", StringComparison.Ordinal);
-        return (isRoleFile || file.Text.Contains("hosts:", StringComparison.Ordinal))
-            && Array.Exists(ServiceModuleNames, r => file.Text.Contains(r + ":", StringComparison.Ordinal))
-            && file.Yaml.Documents.FirstOrDefault() is YamlSequence plays
-            && (
-                isRoleFile
-                    ? plays.Items.Any(IsServiceTask)
-                    : plays.Items.Any(p => p["hosts"] is not null && GetTasks(p).Any(IsServiceTask))
-            );
+        if (!isRoleFile && !file.Text.Contains("hosts:", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        var mentionsServiceModule = Array.Exists(ServiceModuleNames, name =>
+            file.Text.Contains(name + ":", StringComparison.Ordinal)
+        );
+        if (!mentionsServiceModule || file.Yaml.Documents.FirstOrDefault() is not YamlSequence root)
+        {
+            return false;
+        }
+
+        if (isRoleFile)
+        {
+            return root.Items.Any(IsServiceTask);
+        }
+
+        return root.Items.Any(play => play["hosts"] is not null && GetTasks(play).Any(IsServiceTask));
     }
 
     private static IEnumerable<YamlNode> GetTasks(YamlNode play) =>

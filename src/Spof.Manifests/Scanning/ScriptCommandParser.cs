@@ -49,19 +49,27 @@ internal static class ScriptCommandParser
         || name.EndsWith(".mk", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns whether a path is a CI pipeline definition.</summary>
-    public static bool IsPipeline(string path) =>
-        ManifestFileExtensions.IsYaml(path)
-        && (
+    public static bool IsPipeline(string path)
+    {
+        if (!ManifestFileExtensions.IsYaml(path))
+        {
+            return false;
+        }
+
+        if (
             path.StartsWith(".github/workflows/", StringComparison.Ordinal)
             || path.Contains("/.github/workflows/", StringComparison.Ordinal)
-            || RepositoryPath.GetFileName(path) is var name
-                && (
-                    name.StartsWith(".gitlab-ci", StringComparison.Ordinal)
-                    || name.StartsWith("azure-pipelines", StringComparison.Ordinal)
-                    || name.StartsWith("bitbucket-pipelines", StringComparison.Ordinal)
-                    || name is "Taskfile.yml" or "Taskfile.yaml" or "buildspec.yml" or "cloudbuild.yaml"
-                )
-        );
+        )
+        {
+            return true;
+        }
+
+        var name = RepositoryPath.GetFileName(path);
+        return name.StartsWith(".gitlab-ci", StringComparison.Ordinal)
+            || name.StartsWith("azure-pipelines", StringComparison.Ordinal)
+            || name.StartsWith("bitbucket-pipelines", StringComparison.Ordinal)
+            || name is "Taskfile.yml" or "Taskfile.yaml" or "buildspec.yml" or "cloudbuild.yaml";
+    }
 
     public static IEnumerable<ScriptCommand> ReadCommands(ManifestFile file)
     {

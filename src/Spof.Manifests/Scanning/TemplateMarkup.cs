@@ -17,17 +17,21 @@ internal static class TemplateMarkup
         return yaml.Errors.Count > 0 && HasTemplateActionLine(file.Text) || yaml.Documents.Any(IsUnrendered);
     }
 
-    private static bool IsUnrendered(YamlNode document) =>
-        document["kind"] is not null
-        && document["apiVersion"] is not null
-        && (
-            IsMarkup(document.Find("metadata", "name"))
+    private static bool IsUnrendered(YamlNode document)
+    {
+        if (document["kind"] is null || document["apiVersion"] is null)
+        {
+            return false;
+        }
+
+        var labels = document.Find("metadata", "labels")?.Entries ?? [];
+        return IsMarkup(document.Find("metadata", "name"))
             || IsMarkup(document.Find("metadata", "namespace"))
             || IsMarkup(document.Find("spec", "replicas"))
             || IsMarkup(document["spec"])
-            || (document.Find("metadata", "labels")?.Entries.Any(e => IsMarkup(e.Value)) ?? false)
-            || GetContainerImages(document).Any(IsMarkup)
-        );
+            || labels.Any(label => IsMarkup(label.Value))
+            || GetContainerImages(document).Any(IsMarkup);
+    }
 
     private static IEnumerable<YamlNode?> GetContainerImages(YamlNode document) =>
         (document.Find("spec", "template", "spec") ?? document["spec"])?["containers"]?.Items.Select(c => c["image"]) ?? [];

@@ -13,8 +13,9 @@ internal static class TextLines
         )
         {
             var after = text.AsSpan(index + key.Length);
-            var start = index > 0 && text[index - 1] is '"' or '\'' && after.StartsWith([text[index - 1]]) ? index - 1 : index;
-            if (IsLineStart(text, start) && after[(index - start)..].TrimStart(' ').StartsWith(':'))
+            var isQuoted = index > 0 && text[index - 1] is '"' or '\'' && after.StartsWith([text[index - 1]]);
+            var quoteLength = isQuoted ? 1 : 0;
+            if (IsLineStart(text, index - quoteLength) && after[quoteLength..].TrimStart(' ').StartsWith(':'))
             {
                 return true;
             }

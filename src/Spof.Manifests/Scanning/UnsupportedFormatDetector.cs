@@ -158,7 +158,12 @@ internal static class UnsupportedFormatDetector
             return UnsupportedFormat.Heroku;
         }
 
-        return HasKey(file, "type") && HasKey(file, "name") && HasAwsCopilotServiceType(file) ? UnsupportedFormat.Copilot : null;
+        if (HasKey(file, "type") && HasKey(file, "name") && HasAwsCopilotServiceType(file))
+        {
+            return UnsupportedFormat.Copilot;
+        }
+
+        return null;
     }
 
     private static UnsupportedFormat? RecognizeFormatWithRuntimeKey(ManifestFile file)
@@ -320,7 +325,12 @@ internal static class UnsupportedFormatDetector
             return UnsupportedFormat.Railway;
         }
 
-        return name == "Procfile" && (HasKey(file, "web") || HasKey(file, "worker")) ? UnsupportedFormat.Heroku : null;
+        if (name == "Procfile")
+        {
+            return HasKey(file, "web") || HasKey(file, "worker") ? UnsupportedFormat.Heroku : null;
+        }
+
+        return null;
     }
 
     /// <summary>Returns a YAML template's name without its template extension, or null if the file is not one.</summary>

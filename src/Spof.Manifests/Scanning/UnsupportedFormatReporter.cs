@@ -135,10 +135,17 @@ internal static class UnsupportedFormatReporter
             || name.EndsWith(".template", StringComparison.OrdinalIgnoreCase)
             || name.StartsWith("Caddyfile", StringComparison.OrdinalIgnoreCase);
         var isSettings = name is "appsettings.json";
-        return (hasProxyFileName || isSettings) && files.Open(path) is { } file
-            ? ManifestFormats
-                .ProxyParsers.FirstOrDefault(p => p is YarpConfigParser == isSettings && p.CanParse(path, file.Text))
-                ?.Format
-            : null;
+        if (!hasProxyFileName && !isSettings)
+        {
+            return null;
+        }
+
+        if (files.Open(path) is not { } file)
+        {
+            return null;
+        }
+
+        var parsers = ManifestFormats.ProxyParsers.Where(parser => (parser is YarpConfigParser) == isSettings);
+        return parsers.FirstOrDefault(parser => parser.CanParse(path, file.Text))?.Format;
     }
 }

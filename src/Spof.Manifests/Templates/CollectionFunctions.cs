@@ -21,25 +21,44 @@ internal sealed class CollectionFunctions(EvaluationBudget budget)
             ("get", [var map, var key]) => (map.Entries.GetValueOrDefault(ToMapKey(key)) ?? "").WithUnknownReason(
                 map.Unknown ?? key.Unknown
             ),
-            ("dig", [.. var keys, var fallback, var map]) => (
-                keys.Aggregate((Value?)map, (at, key) => at?.Map?.GetValueOrDefault(ToMapKey(key))?.WithUnknownReason(at.Unknown))
-                ?? fallback
-            ).WithUnknownReason(map.Unknown),
+            ("dig", [.. var keys, var fallback, var map]) => GetNestedValue(map, keys, fallback),
             ("set", [var map, var key, var value]) => MutateMap(map, entries => entries[ToMapKey(key)] = value),
             ("unset", [var map, var key]) => MutateMap(map, entries => entries.Remove(ToMapKey(key))),
             ("first", [var list]) => (list.Items.FirstOrDefault() ?? Value.Null).WithUnknownReason(list.Unknown),
             ("last", [var list]) => (list.Items.LastOrDefault() ?? Value.Null).WithUnknownReason(list.Unknown),
-            ("pick" or "omit", [var map, .. var keys]) when keys.Select(ToMapKey).ToHashSet() is var named => Value
-                .CreateMap(
-                    ChargePerItem(map.Entries).Where(e => named.Contains(e.Key) == (name == "pick")).Select(e => (e.Key, e.Value))
-                )
-                .WithUnknownReason(map.Unknown),
-            _ => TryCallListFunction(name, arguments) is { } items
-                ? Value
-                    .CreateList(ChargePerItem(items))
-                    .WithUnknownReason(Array.Find(arguments, a => a is { Text: null, Unknown: not null })?.Unknown)
-                : null,
+            ("pick" or "omit", [var map, .. var keys]) => FilterMap(map, keys, keepListedKeys: name == "pick"),
+            _ => TryCreateListResult(name, arguments),
         };
+
+    private Value GetNestedValue(Value map, Value[] keys, Value fallback)
+    {
+        Value? current = map;
+        foreach (var key in keys)
+        {
+            current = current?.Map?.GetValueOrDefault(ToMapKey(key))?.WithUnknownReason(current.Unknown);
+        }
+
+        return (current ?? fallback).WithUnknownReason(map.Unknown);
+    }
+
+    private Value FilterMap(Value map, Value[] keys, bool keepListedKeys)
+    {
+        var listedKeys = keys.Select(ToMapKey).ToHashSet();
+        var entries = ChargePerItem(map.Entries).Where(entry => listedKeys.Contains(entry.Key) == keepListedKeys);
+        return Value.CreateMap(entries.Select(entry => (entry.Key, entry.Value))).WithUnknownReason(map.Unknown);
+    }
+
+    private Value? TryCreateListResult(string name, Value[] arguments)
+    {
+        if (TryCallListFunction(name, arguments) is not { } items)
+        {
+            return null;
+        }
+
+        var list = Value.CreateList(ChargePerItem(items));
+        var unknownArgument = Array.Find(arguments, argument => argument is { Text: null, Unknown: not null });
+        return list.WithUnknownReason(unknownArgument?.Unknown);
+    }
 
     /// <summary>Calls a function that traverses its arguments recursively. Returns null if no such function matches.</summary>
     public Value? TryCallDeepFunction(string name, Value[] arguments) =>

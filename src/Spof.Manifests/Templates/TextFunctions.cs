@@ -116,45 +116,24 @@ internal sealed class TextFunctions(EvaluationBudget budget)
         {
             "upper" => text.ToUpperInvariant(),
             "lower" => text.ToLowerInvariant(),
-            "title" => string.Concat(
-                text.Select(
-                    (c, i) => i > 0 && (char.IsLetterOrDigit(text[i - 1]) || text[i - 1] == '_') ? c : char.ToUpperInvariant(c)
-                )
-            ),
-            "untitle" => string.Concat(
-                text.Select((c, i) => i > 0 && !char.IsWhiteSpace(text[i - 1]) ? c : char.ToLowerInvariant(c))
-            ),
+            "title" => CapitalizeWords(text),
+            "untitle" => UncapitalizeWords(text),
             "swapcase" => string.Concat(text.Select(c => char.IsUpper(c) ? char.ToLowerInvariant(c) : char.ToUpperInvariant(c))),
             "nospace" => string.Concat(text.Split()),
             "initials" => string.Concat(text.Split().SelectMany(word => word.Take(1))),
             "snakecase" => JsonNamingPolicy.SnakeCaseLower.ConvertName(text.Replace('-', '_')),
             "kebabcase" => JsonNamingPolicy.KebabCaseLower.ConvertName(text.Replace('_', '-')),
-            "camelcase" => string.Concat(
-                text.Split(['_', '-', ' '], StringSplitOptions.RemoveEmptyEntries)
-                    .Select(word =>
-                        char.ToUpperInvariant(word[0]) + (word.Any(char.IsLower) ? word[1..] : word[1..].ToLowerInvariant())
-                    )
-            ),
+            "camelcase" => ToPascalCase(text),
             "b64enc" => Convert.ToBase64String(GetUtf8Bytes(text)),
             "b64dec" => System.Buffers.Text.Base64.IsValid(text)
                 ? Encoding.UTF8.GetString(Convert.FromBase64String(text))
                 : "illegal base64 data",
-            "b32enc" => string.Concat(
-                    RegroupBits(GetUtf8Bytes(text).Select(b => (int)b), 8, 5).Select(digit => Base32Alphabet[digit])
-                )
-                .PadRight((GetUtf8Bytes(text).Length + 4) / 5 * 8, '='),
-            "b32dec" when text.TrimEnd('=') is var digits => Encoding.UTF8.GetString([
-                .. RegroupBits(digits.Select(c => Base32Alphabet.IndexOf(c)), 5, 8)
-                    .Take(digits.Length * 5 / 8)
-                    .Select(b => (byte)b),
-            ]),
+            "b32enc" => EncodeBase32(text),
+            "b32dec" => DecodeBase32(text),
             "sha1sum" or "sha256sum" or "sha512sum" => Convert.ToHexStringLower(
                 CryptographicOperations.HashData(new(name[..^3].ToUpperInvariant()), GetUtf8Bytes(text))
             ),
-            "adler32sum"
-                when GetUtf8Bytes(text)
-                    .Aggregate((Low: 1L, High: 0L), (s, b) => ((s.Low + b) % 65521, (s.High + s.Low + b) % 65521))
-                    is var sum => $"{(sum.High << 16) | sum.Low}",
+            "adler32sum" => $"{ComputeAdler32(text)}",
             "urlquery" => Uri.EscapeDataString(text).Replace("%20", "+", OrdinalComparison),
             "html" => System.Net.WebUtility.HtmlEncode(text),
             "js" => GoFormatter.Quote(text, escapeHtml: true)[1..^1].Replace("'", "\\'", OrdinalComparison),
@@ -169,6 +148,62 @@ internal sealed class TextFunctions(EvaluationBudget budget)
             ),
             _ => default(Value),
         };
+
+    private static string CapitalizeWords(string text)
+    {
+        return string.Concat(text.Select((c, index) => IsWordStart(index) ? char.ToUpperInvariant(c) : c));
+
+        bool IsWordStart(int index) => index == 0 || !(char.IsLetterOrDigit(text[index - 1]) || text[index - 1] == '_');
+    }
+
+    private static string UncapitalizeWords(string text)
+    {
+        return string.Concat(text.Select((c, index) => IsWordStart(index) ? char.ToLowerInvariant(c) : c));
+
+        bool IsWordStart(int index) => index == 0 || char.IsWhiteSpace(text[index - 1]);
+    }
+
+    private static string ToPascalCase(string text)
+    {
+        var words = text.Split(['_', '-', ' '], StringSplitOptions.RemoveEmptyEntries);
+        return string.Concat(words.Select(Capitalize));
+
+        static string Capitalize(string word)
+        {
+            var rest = word.Any(char.IsLower) ? word[1..] : word[1..].ToLowerInvariant();
+            return char.ToUpperInvariant(word[0]) + rest;
+        }
+    }
+
+    private static string EncodeBase32(string text)
+    {
+        var bytes = GetUtf8Bytes(text);
+        var digits = RegroupBits(bytes.Select(b => (int)b), 8, 5).Select(digit => Base32Alphabet[digit]);
+        var paddedLength = (bytes.Length + 4) / 5 * 8;
+        return string.Concat(digits).PadRight(paddedLength, '=');
+    }
+
+    private static string DecodeBase32(string text)
+    {
+        var digits = text.TrimEnd('=');
+        var byteCount = digits.Length * 5 / 8;
+        var bytes = RegroupBits(digits.Select(c => Base32Alphabet.IndexOf(c)), 5, 8).Take(byteCount).Select(b => (byte)b);
+        return Encoding.UTF8.GetString([.. bytes]);
+    }
+
+    private static long ComputeAdler32(string text)
+    {
+        const int Modulus = 65521;
+        var low = 1L;
+        var high = 0L;
+        foreach (var value in GetUtf8Bytes(text))
+        {
+            low = (low + value) % Modulus;
+            high = (high + low) % Modulus;
+        }
+
+        return (high << 16) | low;
+    }
 
     private Value? TryCallTwoStringFunction(string name, string part, string text) =>
         name switch

@@ -27,7 +27,8 @@ public static class SettingFactory
         var parsed = EndpointParser.Parse(raw);
         var endpoints = ShouldExtractEndpoints(name, raw, parsed.Form) ? ToEndpointAddresses(parsed.Endpoints, isSecret) : [];
         var options = endpoints.IsEmpty ? ImmutableArray<string>.Empty : [.. parsed.Options];
-        var plain = isSecret || isPartial || !IsClearlyNotSecret(name, raw) ? null : raw.Trim();
+        var canKeepValue = !isSecret && !isPartial && IsClearlyNotSecret(name, raw);
+        var plain = canKeepValue ? raw.Trim() : null;
         var mayBeConnectionString = !endpoints.IsEmpty || raw.Contains('=', StringComparison.Ordinal);
         var connectionString = mayBeConnectionString ? raw : plain;
         return new Setting

@@ -78,15 +78,31 @@ internal static class JsonValidation
     /// <exception cref="JsonException">An id is missing or occurs twice.</exception>
     public static Assessment CheckReferences(Assessment assessment)
     {
+        if (!HasValidReferences(assessment))
+        {
+            throw new JsonException("An id is missing or occurs twice.");
+        }
+
+        return assessment;
+    }
+
+    private static bool HasValidReferences(Assessment assessment)
+    {
         var targets = assessment.System.Targets;
-        var isValid =
-            AreUnique(targets.Select(target => target.Id))
-            && targets.All(IsConsistent)
-            && assessment.Targets.All(result =>
-                HasOnlyKnownEntryPoints(result, targets.First(target => target.Id == result.TargetId))
-            )
-            && assessment.Findings.All(finding => finding.Class is null || targets.Any(target => target.Id == finding.TargetId));
-        return isValid ? assessment : throw new JsonException("An id is missing or occurs twice.");
+        if (!AreUnique(targets.Select(target => target.Id)) || !targets.All(IsConsistent))
+        {
+            return false;
+        }
+
+        foreach (var result in assessment.Targets)
+        {
+            if (!HasOnlyKnownEntryPoints(result, targets.First(target => target.Id == result.TargetId)))
+            {
+                return false;
+            }
+        }
+
+        return assessment.Findings.All(finding => finding.Class is null || targets.Any(target => target.Id == finding.TargetId));
     }
 
     private static bool HasOnlyKnownEntryPoints(TargetAssessment result, DeploymentTarget target) =>
@@ -105,17 +121,25 @@ internal static class JsonValidation
     {
         var components = target.Components.Select(component => component.Id).ToHashSet();
         var domains = target.Domains.Select(domain => domain.Id).ToHashSet();
-        return components.Count == target.Components.Length
+        var hasUniqueIds =
+            components.Count == target.Components.Length
             && domains.Count == target.Domains.Length
-            && AreUnique(target.EntryPoints.Select(entryPoint => entryPoint.Id))
-            && target.EntryPoints.All(entryPoint => components.Contains(entryPoint.ComponentId))
+            && AreUnique(target.EntryPoints.Select(entryPoint => entryPoint.Id));
+        return hasUniqueIds && RefersOnlyToKnownComponents() && RefersOnlyToKnownDomains();
+
+        bool RefersOnlyToKnownComponents() =>
+            target.EntryPoints.All(entryPoint => components.Contains(entryPoint.ComponentId))
             && target.Dependencies.All(edge => components.Contains(edge.From) && edge.Targets.All(components.Contains))
-            && components.IsSupersetOf(target.Components.Select(component => component.PartOf).OfType<string>())
-            && target.Domains.All(domain => domain.ParentId is null || domains.Contains(domain.ParentId))
-            && target
-                .Components.SelectMany(c => c.Placements)
-                .SelectMany(p => p.Shares)
-                .All(share => domains.Contains(share.DomainId));
+            && components.IsSupersetOf(target.Components.Select(component => component.PartOf).OfType<string>());
+
+        bool RefersOnlyToKnownDomains()
+        {
+            var shares = target
+                .Components.SelectMany(component => component.Placements)
+                .SelectMany(placement => placement.Shares);
+            return target.Domains.All(domain => domain.ParentId is null || domains.Contains(domain.ParentId))
+                && shares.All(share => domains.Contains(share.DomainId));
+        }
     }
 
     /// <summary>Limits counts that reports add up. No project or folder has a million files or remote calls.</summary>

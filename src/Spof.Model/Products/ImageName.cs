@@ -15,13 +15,12 @@ internal static class ImageName
         var tag = name.IndexOf(':', slash + 1);
         name = tag < 0 ? name : name[..tag];
         var firstSlash = name.IndexOf('/', StringComparison.Ordinal);
-        var registry = firstSlash < 0 ? "" : name[..firstSlash];
-        return
-            registry.Contains('.', StringComparison.Ordinal)
-            || registry.Contains(':', StringComparison.Ordinal)
-            || registry == "localhost"
-            ? name[(firstSlash + 1)..]
-            : name;
+        var firstSegment = firstSlash < 0 ? "" : name[..firstSlash];
+        var startsWithRegistry =
+            firstSegment.Contains('.', StringComparison.Ordinal)
+            || firstSegment.Contains(':', StringComparison.Ordinal)
+            || firstSegment == "localhost";
+        return startsWithRegistry ? name[(firstSlash + 1)..] : name;
     }
 
     /// <summary>

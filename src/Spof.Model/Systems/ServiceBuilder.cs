@@ -113,7 +113,12 @@ internal sealed class ServiceBuilder
             targets = Array.FindAll(targets, c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer));
         }
 
-        return targets is [var only] && (only.Kind is ComponentKind.Route || !only.Kind.IsStore()) ? only : null;
+        if (targets is not [var only])
+        {
+            return null;
+        }
+
+        return only.Kind is ComponentKind.Route || !only.Kind.IsStore() ? only : null;
     }
 
     private HashSet<string> FindRequiredComponents()

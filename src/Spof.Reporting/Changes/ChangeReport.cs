@@ -97,18 +97,16 @@ public static partial class ChangeReport
             c.Now?.PrimaryEvidence?.At.ToString(),
             c.Now?.Fingerprint ?? c.Before!.Fingerprint
         ));
-        return JsonSerializer.Serialize(
-            new ChangeDocument(
-                "1.0",
-                changes.IsWorse,
-                assessment.System.Coverage.Share,
-                changes.KnownBefore,
-                [.. findings, .. hidden],
-                [.. changes.Downtimes],
-                [.. changes.Parts]
-            ),
-            Options.GetJsonTypeInfo<ChangeDocument>()
+        var document = new ChangeDocument(
+            "1.0",
+            changes.IsWorse,
+            assessment.System.Coverage.Share,
+            changes.KnownBefore,
+            [.. findings, .. hidden],
+            [.. changes.Downtimes],
+            [.. changes.Parts]
         );
+        return JsonSerializer.Serialize(document, Options.GetJsonTypeInfo<ChangeDocument>());
     }
 
     private sealed record ChangeDocument(

@@ -145,16 +145,29 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             );
 
     /// <summary>Formats a graph of the changed components and their neighbors for each target, if it is small enough.</summary>
-    private IEnumerable<string> FormatChangeGraphs() =>
-        from target in assessment.Changes is null ? [] : assessment.System.AnalyzedTargets
-        let map = new ComponentMap(target)
-        let changed = _rows
-            .Where(c => c.Kind != FindingChangeKind.Moved && (c.Now?.TargetId ?? c.Before?.TargetId) == target.Id)
-            .Select(c => c.NodeId)
-            .Concat(assessment.Changes!.Parts.Select(p => p.Id))
-        let graph = new GraphSlice(assessment, target, map, map.GetNeighborhood(changed.Select(map.FindIndex).OfType<int>(), 1))
-        where graph.Edges.Length is > 0 and <= MaxGraphEdges
-        select $"<details><summary>Changed components</summary>\n\n```mermaid\n{GraphExport.Export(graph, GraphFormat.Mermaid)}```\n\n</details>\n\n";
+    private IEnumerable<string> FormatChangeGraphs()
+    {
+        if (assessment.Changes is not { } changes)
+        {
+            yield break;
+        }
+
+        foreach (var target in assessment.System.AnalyzedTargets)
+        {
+            var map = new ComponentMap(target);
+            var changedIds = _rows
+                .Where(c => c.Kind != FindingChangeKind.Moved && (c.Now?.TargetId ?? c.Before?.TargetId) == target.Id)
+                .Select(c => c.NodeId)
+                .Concat(changes.Parts.Select(part => part.Id));
+            var neighborhood = map.GetNeighborhood(changedIds.Select(map.FindIndex).OfType<int>(), depth: 1);
+            var graph = new GraphSlice(assessment, target, map, neighborhood);
+            if (graph.Edges.Length is > 0 and <= MaxGraphEdges)
+            {
+                var diagram = GraphExport.Export(graph, GraphFormat.Mermaid);
+                yield return $"<details><summary>Changed components</summary>\n\n```mermaid\n{diagram}```\n\n</details>\n\n";
+            }
+        }
+    }
 
     private static string DescribeServices(Finding finding) =>
         finding.Services.IsEmpty

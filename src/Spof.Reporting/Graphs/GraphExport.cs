@@ -95,30 +95,36 @@ public static class GraphExport
 
     private static string[] FormatMermaid(GraphSlice graph)
     {
-        return
-        [
-            "flowchart LR",
-            .. graph.Nodes.Select(node =>
-                $"  {GetIdentifier(node)}[\"{EscapeLabel(node.Component.Name)}<br>{EscapeLabel(DescribeNode(node))}\"]{(node.IsSinglePoint ? ":::spof" : "")}"
-            ),
-            .. graph.Edges.Select(edge =>
-                $"  {GetIdentifier(edge.From)} {edge.Strength switch { DependencyStrength.Hard => "-->", DependencyStrength.Soft => "-.->", _ => "-. may need .->" }} {GetIdentifier(edge.To)}"
-            ),
-            "  classDef spof stroke:#b81d35,stroke-width:3px",
-        ];
+        var lines = new List<string> { "flowchart LR" };
+        foreach (var node in graph.Nodes)
+        {
+            var label = $"{EscapeLabel(node.Component.Name)}<br>{EscapeLabel(DescribeNode(node))}";
+            var style = node.IsSinglePoint ? ":::spof" : "";
+            lines.Add($"  {GetIdentifier(node)}[\"{label}\"]{style}");
+        }
+
+        foreach (var edge in graph.Edges)
+        {
+            var arrow = edge.Strength switch
+            {
+                DependencyStrength.Hard => "-->",
+                DependencyStrength.Soft => "-.->",
+                _ => "-. may need .->",
+            };
+            lines.Add($"  {GetIdentifier(edge.From)} {arrow} {GetIdentifier(edge.To)}");
+        }
+
+        lines.Add("  classDef spof stroke:#b81d35,stroke-width:3px");
+        return [.. lines];
 
         // Mermaid parses a label as both HTML and Markdown, so special characters are written as numeric entities.
-        static string EscapeLabel(string text) =>
-            string.Concat(
-                SafeText
-                    .MakeSafe(text)
-                    .EnumerateRunes()
-                    .Select(c =>
-                        !c.IsAscii || char.IsAsciiLetterOrDigit((char)c.Value) || c.Value is ' ' or ',' or '.' or '-'
-                            ? $"{c}"
-                            : $"#{c.Value};"
-                    )
-            );
+        static string EscapeLabel(string text) => string.Concat(SafeText.MakeSafe(text).EnumerateRunes().Select(EscapeCharacter));
+
+        static string EscapeCharacter(System.Text.Rune c)
+        {
+            var isPlain = !c.IsAscii || char.IsAsciiLetterOrDigit((char)c.Value) || c.Value is ' ' or ',' or '.' or '-';
+            return isPlain ? $"{c}" : $"#{c.Value};";
+        }
     }
 
     private static string[] FormatDot(GraphSlice graph) =>
@@ -138,31 +144,29 @@ public static class GraphExport
     private static string[] FormatGraphMl(GraphSlice graph)
     {
         XNamespace xmlNamespace = "http://graphml.graphdrawing.org/xmlns";
+        var nodes = graph.Nodes.Select(node => new XElement(
+            xmlNamespace + "node",
+            new XAttribute("id", node.Key),
+            CreateDataElement("label", node.Component.Name),
+            CreateDataElement("id", node.Component.Id),
+            CreateDataElement("kind", DisplayText.Describe(node.Component.Kind)),
+            CreateDataElement("technology", node.Component.Technology ?? ""),
+            CreateDataElement("instances", $"{node.Component.Instances}"),
+            CreateDataElement("singlePoint", node.IsSinglePoint ? "true" : "false")
+        ));
+        var edges = graph.Edges.Select(edge => new XElement(
+            xmlNamespace + "edge",
+            new XAttribute("source", edge.From.Key),
+            new XAttribute("target", edge.To.Key),
+            CreateDataElement("strength", DisplayText.Describe(edge.Strength))
+        ));
+        string[] nodeTextKeys = ["label", "id", "kind", "technology", "instances"];
         var document = new XElement(
             xmlNamespace + "graphml",
-            new[] { "label", "id", "kind", "technology", "instances" }.Select(name => CreateKeyElement(name, "node", "string")),
+            nodeTextKeys.Select(name => CreateKeyElement(name, "node", "string")),
             CreateKeyElement("singlePoint", "node", "boolean"),
             CreateKeyElement("strength", "edge", "string"),
-            new XElement(
-                xmlNamespace + "graph",
-                new XAttribute("edgedefault", "directed"),
-                graph.Nodes.Select(node => new XElement(
-                    xmlNamespace + "node",
-                    new XAttribute("id", node.Key),
-                    CreateDataElement("label", node.Component.Name),
-                    CreateDataElement("id", node.Component.Id),
-                    CreateDataElement("kind", DisplayText.Describe(node.Component.Kind)),
-                    CreateDataElement("technology", node.Component.Technology ?? ""),
-                    CreateDataElement("instances", $"{node.Component.Instances}"),
-                    CreateDataElement("singlePoint", node.IsSinglePoint ? "true" : "false")
-                )),
-                graph.Edges.Select(edge => new XElement(
-                    xmlNamespace + "edge",
-                    new XAttribute("source", edge.From.Key),
-                    new XAttribute("target", edge.To.Key),
-                    CreateDataElement("strength", DisplayText.Describe(edge.Strength))
-                ))
-            )
+            new XElement(xmlNamespace + "graph", new XAttribute("edgedefault", "directed"), nodes, edges)
         );
         return ["""<?xml version="1.0" encoding="utf-8"?>""", document.ToString().ReplaceLineEndings("\n")];
 

@@ -46,8 +46,20 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
 
     public PageTargetDetails[] CreateDetails() => Array.ConvertAll(_analyzedTargets, one => CreateDetails(one.Target, one.Map));
 
-    private PageFinding DescribeFinding(Finding finding) =>
-        new(
+    private PageFinding DescribeFinding(Finding finding)
+    {
+        var routes = finding
+            .Services.Take(MaxUrgentFindings)
+            .Select(service => ImpactText.DescribeRoutes(service, MaxListedNames));
+        var unknowns = finding.Unknowns.Take(3).Select(unknown => "unknown " + DisplayText.Describe(unknown));
+        var evidence = finding.Chain.Select(hop => new PageEvidence(
+            DisplayText.Describe(hop.Layer),
+            $"{hop.At}",
+            hop.Text,
+            hop.How == EvidenceCertainty.Inferred,
+            DisplayText.Describe(_ownership.FindByPosition(hop.At))
+        ));
+        return new(
             DisplayText.FormatAcceptCommand(finding, assessment.System),
             finding.RuleId,
             DisplayText.Describe<FindingLevel>(finding.Level),
@@ -56,25 +68,12 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             finding.NodeName,
             finding.Message,
             ImpactText.GetVerb(finding),
-            [.. finding.Services.Take(MaxUrgentFindings).Select(s => ImpactText.DescribeRoutes(s, MaxListedNames))],
+            [.. routes],
             finding.Fix,
-            string.Join(
-                "; ",
-                finding
-                    .Unknowns.Take(3)
-                    .Select(unknown => "unknown " + DisplayText.Describe(unknown))
-                    .Prepend(finding.LevelReason)
-            ),
-            [
-                .. finding.Chain.Select(hop => new PageEvidence(
-                    DisplayText.Describe(hop.Layer),
-                    $"{hop.At}",
-                    hop.Text,
-                    hop.How == EvidenceCertainty.Inferred,
-                    DisplayText.Describe(_ownership.FindByPosition(hop.At))
-                )),
-            ]
+            string.Join("; ", unknowns.Prepend(finding.LevelReason)),
+            [.. evidence]
         );
+    }
 
     private List<Finding> GetFindings(DeploymentTarget target) =>
         [.. assessment.AnalyzedFindings.Where(f => (f.TargetId ?? target.Id) == target.Id)];
@@ -88,6 +87,18 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             .ToDictionary(f => f.NodeId, f => DisplayText.Describe<FindingLevel>(f.Level));
         var summaries = GetSummaries(target);
         var urgent = findings.Where(f => f is { IsAccepted: false, Level: >= FindingLevel.Warning }).Take(MaxUrgentFindings);
+        var services = summaries.Services.Take(MaxServiceSummaries).Select(summaries.Summarize).Select(DescribeService);
+        var components = map.Components.Select(component =>
+            CreatePageComponent(component, levels.GetValueOrDefault(component.Id))
+        );
+        var edgeTriples = map.Edges.SelectMany(edge => new[] { edge.From, edge.To, (int)edge.Strength });
+        var domains = target.Domains.Select(domain => new PageDomain(
+            domain.Id,
+            domain.Name,
+            DisplayText.Describe(domain.Kind),
+            domain.ParentId,
+            levels.GetValueOrDefault(domain.Id)
+        ));
         return new(
             target.Name,
             Phrases.Capitalize($"{_headline}."),
@@ -98,29 +109,27 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
                 new("Accepted risks", $"{assessment.AnalyzedFindings.Count(f => f.IsAccepted)}", "accepted"),
                 new("Coverage", DisplayText.FormatCoverage(assessment.System.Coverage.Share), "coverage"),
             ],
-            [.. summaries.Services.Take(MaxServiceSummaries).Select(summaries.Summarize).Select(DescribeService)],
+            [.. services],
             summaries.Services.Length,
             [.. urgent.Select(DescribeUrgentFinding)],
-            Array.ConvertAll(map.Components, part => new PageComponent(
-                part.Id,
-                part.Name,
-                DisplayText.Describe(part.Kind),
-                DisplayText.Describe(part),
-                part.CanFail ? part.Instances.Min : null,
-                levels.GetValueOrDefault(part.Id),
-                [.. part.Placements.Where(p => !p.Shares.IsEmpty).MinBy(p => p.Kind)?.Shares ?? []],
-                DisplayText.Describe(_ownership.FindByComponent(part))
-            )),
-            [.. map.Edges.SelectMany(edge => new[] { edge.From, edge.To, (int)edge.Strength })],
-            [
-                .. target.Domains.Select(domain => new PageDomain(
-                    domain.Id,
-                    domain.Name,
-                    DisplayText.Describe(domain.Kind),
-                    domain.ParentId,
-                    levels.GetValueOrDefault(domain.Id)
-                )),
-            ]
+            [.. components],
+            [.. edgeTriples],
+            [.. domains]
+        );
+    }
+
+    private PageComponent CreatePageComponent(Component component, string? level)
+    {
+        var placement = component.Placements.Where(p => !p.Shares.IsEmpty).MinBy(p => p.Kind);
+        return new PageComponent(
+            component.Id,
+            component.Name,
+            DisplayText.Describe(component.Kind),
+            DisplayText.Describe(component),
+            component.CanFail ? component.Instances.Min : null,
+            level,
+            [.. placement?.Shares ?? []],
+            DisplayText.Describe(_ownership.FindByComponent(component))
         );
     }
 
@@ -211,16 +220,18 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
 
     private PageTargetDetails CreateDetails(DeploymentTarget target, ComponentMap map)
     {
-        var (findings, effects) = (GetFindings(target), new ChangeEffectText(target));
+        var findings = GetFindings(target);
+        var effects = new ChangeEffectText(target);
         var targetAssessment = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) ?? new() { TargetId = target.Id };
         var model = new FailureSimulationModel(assessment.System, target);
+        var indexesByPartId = target
+            .Components.Where(c => c.PartOf is not null && map.FindIndex(c.Id) is not null)
+            .ToDictionary(c => c.Id, c => map.FindIndex(c.Id)!.Value);
         return new(
             model,
             DescribeRoutes(target, model),
             [.. GetSummaries(target).Services.Select(service => service.Name)],
-            target
-                .Components.Where(c => c.PartOf is not null && map.FindIndex(c.Id) is not null)
-                .ToDictionary(c => c.Id, c => map.FindIndex(c.Id)!.Value),
+            indexesByPartId,
             [.. findings.Take(MaxRows).Select(DescribeFinding)],
             findings.Count,
             [.. targetAssessment.Advice.Take(MaxRows).Select(DescribeFix)],

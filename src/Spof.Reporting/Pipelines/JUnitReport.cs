@@ -13,31 +13,31 @@ public static class JUnitReport
     {
         var gateFailure =
             run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", MakeSafeForXml(run.Gate ?? "")));
-        XElement[] cases =
-        [
-            CreateTestCase("spof", "gate", gateFailure),
-            .. from finding in assessment.AnalyzedFindings.OrderBy(f => f.IsAccepted || f.IsInBaseline)
-            from subject in finding.Services.Select(service => service.Name).DefaultIfEmpty(finding.NodeName)
-            group finding by (finding.RuleId, finding.TargetId, subject) into same
-            select CreateTestCase($"{same.Key.RuleId}.{same.Key.TargetId ?? "code"}", same.Key.subject, CreateOutcome(same, run)),
-        ];
-        output.WriteLine("""<?xml version="1.0" encoding="utf-8"?>""");
-        output.WriteLine(
-            new XElement(
-                "testsuites",
-                new XElement(
-                    "testsuite",
-                    new XAttribute("name", MakeSafeForXml(assessment.System.Name)),
-                    new XAttribute("tests", cases.Length),
-                    new XAttribute("failures", cases.Elements("failure").Count()),
-                    new XAttribute("errors", 0),
-                    new XAttribute("skipped", cases.Elements("skipped").Count()),
-                    cases
-                )
-            )
-                .ToString()
-                .ReplaceLineEndings("\n")
+        XElement[] cases = [CreateTestCase("spof", "gate", gateFailure), .. CreateFindingTestCases(assessment, run)];
+        var suite = new XElement(
+            "testsuite",
+            new XAttribute("name", MakeSafeForXml(assessment.System.Name)),
+            new XAttribute("tests", cases.Length),
+            new XAttribute("failures", cases.Elements("failure").Count()),
+            new XAttribute("errors", 0),
+            new XAttribute("skipped", cases.Elements("skipped").Count()),
+            cases
         );
+        output.WriteLine("""<?xml version="1.0" encoding="utf-8"?>""");
+        output.WriteLine(new XElement("testsuites", suite).ToString().ReplaceLineEndings("\n"));
+    }
+
+    private static IEnumerable<XElement> CreateFindingTestCases(Assessment assessment, RunContext run)
+    {
+        var groups =
+            from finding in assessment.AnalyzedFindings.OrderBy(f => f.IsAccepted || f.IsInBaseline)
+            from subject in finding.Services.Select(service => service.Name).DefaultIfEmpty(finding.NodeName)
+            group finding by (finding.RuleId, finding.TargetId, subject);
+        foreach (var findings in groups)
+        {
+            var (ruleId, targetId, subject) = findings.Key;
+            yield return CreateTestCase($"{ruleId}.{targetId ?? "code"}", subject, CreateOutcome(findings, run));
+        }
     }
 
     private static XElement CreateOutcome(IEnumerable<Finding> findings, RunContext run)

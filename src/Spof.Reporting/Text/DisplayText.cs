@@ -129,7 +129,13 @@ internal static class DisplayText
     public static string GetUniqueName(DeploymentTarget target, string id)
     {
         var name = NamedNode.GetAllInTarget(target).FirstOrDefault(node => node.Id == id)?.Name;
-        return name is null || NamedNode.GetAllInTarget(target).Any(node => node.Name == name && node.Id != id) ? id : name;
+        if (name is null)
+        {
+            return id;
+        }
+
+        var isAmbiguous = NamedNode.GetAllInTarget(target).Any(node => node.Name == name && node.Id != id);
+        return isAmbiguous ? id : name;
     }
 
     /// <summary>Returns the names of the services and stores that no entry point is known to depend on.</summary>

@@ -20,11 +20,14 @@ internal sealed class RetryAndTimeoutTable(TextWriter output, Assessment assessm
             var entryNames = target
                 .EntryPoints.DistinctBy(e => e.Id)
                 .ToDictionary(e => e.Id, services.GetLabel, StringComparer.Ordinal);
-            var rows = requests
-                .Where(r => HasRetryOrTimeoutProblem(r) || (includeHealthy && (r.HopsTimed > 0 || r.Most is not null)))
-                .GroupBy(r => entryNames.GetValueOrDefault(r.EntryPointId, r.EntryPointId))
-                .Select(same => same.MaxBy(r => (r.Unlimited.Length, r.Late.Length, r.Most?.Calls ?? 1))!);
-            foreach (var request in rows)
+            var shownRequests = requests.Where(r =>
+                HasRetryOrTimeoutProblem(r) || (includeHealthy && (r.HopsTimed > 0 || r.Most is not null))
+            );
+            var requestsByService = shownRequests.GroupBy(r => entryNames.GetValueOrDefault(r.EntryPointId, r.EntryPointId));
+            var worstRequests = requestsByService.Select(group =>
+                group.MaxBy(r => (r.Unlimited.Length, r.Late.Length, r.Most?.Calls ?? 1))!
+            );
+            foreach (var request in worstRequests)
             {
                 if (isFirst)
                 {

@@ -105,15 +105,23 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
 
     private Evidence? FindChangedLine(IEnumerable<Evidence?> evidence)
     {
-        var candidates =
-            from hop in evidence.OfType<Evidence>()
-            from hunk in GetHunks(hop.At.Path)
-            let line = Math.Clamp(hop.At.Line, hunk.First, hunk.Last)
-            let distance = Math.Abs(line - hop.At.Line)
-            where distance <= MaxDistance
-            orderby distance
-            select distance == 0 ? hop : new Evidence(hop.Layer, new SourcePosition(hop.At.Path, line), "");
-        return candidates.FirstOrDefault();
+        Evidence? nearest = null;
+        var nearestDistance = MaxDistance + 1;
+        foreach (var hop in evidence.OfType<Evidence>())
+        {
+            foreach (var hunk in GetHunks(hop.At.Path))
+            {
+                var line = Math.Clamp(hop.At.Line, hunk.First, hunk.Last);
+                var distance = Math.Abs(line - hop.At.Line);
+                if (distance < nearestDistance)
+                {
+                    nearest = distance == 0 ? hop : new Evidence(hop.Layer, new SourcePosition(hop.At.Path, line), Text: "");
+                    nearestDistance = distance;
+                }
+            }
+        }
+
+        return nearest;
     }
 
     private (int First, int Last)[] GetHunks(string path)

@@ -15,16 +15,37 @@ internal static class EnvironmentOptions
     public static string[] AddToArguments(string[] args, ParseResult parsed)
     {
         var end = Array.IndexOf(args, "--") is >= 0 and var escape ? escape : args.Length;
-        var added =
-            from option in parsed.CommandResult.Command.Options
-            let value = Environment.GetEnvironmentVariable(GetVariableName(option))
-            where
-                !string.IsNullOrEmpty(value)
-                // PathOptions reads its own variable, because a path argument overrides it too.
-                && option.Name != PathOptions.OptionName
-                && parsed.CommandResult.Command is not RootCommand
-                && parsed.GetResult(option) is null or { Implicit: true }
-            select $"{option.Name}={(option is Option<bool> && value is "1" or "0" ? value == "1" : value)}";
+        var added = new List<string>();
+        foreach (var option in parsed.CommandResult.Command.Options)
+        {
+            var value = Environment.GetEnvironmentVariable(GetVariableName(option));
+            if (!string.IsNullOrEmpty(value) && CanSetFromEnvironment(option, parsed))
+            {
+                added.Add(FormatArgument(option, value));
+            }
+        }
+
         return [.. args[..end], .. added, .. args[end..]];
+    }
+
+    private static bool CanSetFromEnvironment(Option option, ParseResult parsed)
+    {
+        // PathOptions reads its own variable, because a path argument overrides it too.
+        if (option.Name == PathOptions.OptionName)
+        {
+            return false;
+        }
+
+        return parsed.CommandResult.Command is not RootCommand && parsed.GetResult(option) is null or { Implicit: true };
+    }
+
+    private static string FormatArgument(Option option, string value)
+    {
+        if (option is Option<bool> && value is "1" or "0")
+        {
+            return $"{option.Name}={value == "1"}";
+        }
+
+        return $"{option.Name}={value}";
     }
 }

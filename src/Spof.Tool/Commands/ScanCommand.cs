@@ -34,13 +34,13 @@ internal static class ScanCommand
         };
         order.Validators.Add(result =>
         {
-            if (
-                result.Tokens is [var written]
-                && !(
-                    int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var maxOrder)
-                    && maxOrder is >= 2 and <= 10
-                )
-            )
+            if (result.Tokens is not [var written])
+            {
+                return;
+            }
+
+            var isNumber = int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var maxOrder);
+            if (!isNumber || maxOrder is < 2 or > 10)
             {
                 result.AddError("--order must be a number from 2 to 10.");
             }
@@ -94,8 +94,10 @@ internal static class ScanCommand
                     reports.Write(toOutput, toError);
                     if (detail == TextDetail.Diagnostic)
                     {
+                        var writeDuration = watch.Elapsed - scanDuration;
+                        var noun = targets.Count == 1 ? "output" : "outputs";
                         toError.WriteLine(
-                            $"time: {scanDuration.TotalSeconds:0.0} s to scan, {(watch.Elapsed - scanDuration).TotalSeconds:0.0} s to write {targets.Count} {(targets.Count == 1 ? "output" : "outputs")}"
+                            $"time: {scanDuration.TotalSeconds:0.0} s to scan, {writeDuration.TotalSeconds:0.0} s to write {targets.Count} {noun}"
                         );
                     }
 
@@ -134,16 +136,14 @@ internal static class ScanCommand
                         IsNewOnly = baselines.ShouldShowNewOnly(parsed, request.Settings),
                         ReadFile = request.ReadFile,
                     };
-                    return (
-                        new RenderedReports(
-                            assessment,
-                            new(CommandLine.Version, (int)gateResult.Code, gateResult.Reason, level, request.FolderPathPrefix),
-                            style,
-                            targets,
-                            GetScreen
-                        ),
-                        gateResult
+                    var run = new RunContext(
+                        CommandLine.Version,
+                        (int)gateResult.Code,
+                        gateResult.Reason,
+                        level,
+                        request.FolderPathPrefix
                     );
+                    return (new RenderedReports(assessment, run, style, targets, GetScreen), gateResult);
                 }
 
                 // The output is cached only if it all goes to the console and no input can be outside the root.
@@ -159,11 +159,12 @@ internal static class ScanCommand
 
                 ConsoleOutputCache? CreateOutputCache()
                 {
-                    if (
-                        parsed.GetValue(options.NoCacheOption)
-                        || CacheLocation.GetCacheFolder(paths.Root) is not { } folder
-                        || !CanCacheOutput()
-                    )
+                    if (parsed.GetValue(options.NoCacheOption))
+                    {
+                        return null;
+                    }
+
+                    if (CacheLocation.GetCacheFolder(paths.Root) is not { } folder || !CanCacheOutput())
                     {
                         return null;
                     }

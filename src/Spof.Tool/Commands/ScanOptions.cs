@@ -300,17 +300,7 @@ internal sealed class ScanOptions
     public ScanRequest CreateRequest(ParseResult parsed, string? rootCopy = null)
     {
         var (folder, projectFile, root) = ResolvePaths(parsed);
-        string MapToCopy(string original) =>
-            rootCopy is not null && ScanRoot.IsSameOrUnder(root, original)
-                ? Path.GetFullPath(Path.GetRelativePath(root, original), rootCopy)
-                : original;
-        var config =
-            parsed.GetValue(ConfigOption) is { } named
-            && rootCopy is not null
-            && MapToCopy(Path.GetFullPath(named)) is var earlier
-            && File.Exists(earlier)
-                ? earlier
-                : parsed.GetValue(ConfigOption);
+        var config = GetConfigPath();
         var noConfig = parsed.GetValue(NoConfigOption);
         var today = GetScanDate(parsed);
         var settings = noConfig ? SpofSettings.Default : ReadConfigurationFile(SettingsFile.Load);
@@ -335,6 +325,27 @@ internal sealed class ScanOptions
             BinaryLog = GetBinaryLog(),
         };
 
+        string MapToCopy(string original)
+        {
+            if (rootCopy is null || !ScanRoot.IsSameOrUnder(root, original))
+            {
+                return original;
+            }
+
+            return Path.GetFullPath(Path.GetRelativePath(root, original), rootCopy);
+        }
+
+        string? GetConfigPath()
+        {
+            var specified = parsed.GetValue(ConfigOption);
+            if (specified is null || rootCopy is null)
+            {
+                return specified;
+            }
+
+            var earlier = MapToCopy(Path.GetFullPath(specified));
+            return File.Exists(earlier) ? earlier : specified;
+        }
         string? GetBinaryLog() =>
             parsed.GetValue(BinaryLogOption) is { } log && rootCopy is null
                 ? RequireExistingFile(log, BinaryLogOption.Name)
@@ -477,20 +488,22 @@ internal sealed class ScanOptions
     /// <summary>Returns the date of the scan: <c>--now</c>, else <c>SOURCE_DATE_EPOCH</c>, else the current UTC date.</summary>
     public DateOnly GetScanDate(ParseResult parsed)
     {
-        var utc =
-            long.TryParse(
-                System.Environment.GetEnvironmentVariable("SOURCE_DATE_EPOCH"),
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var seconds
-            )
-            && seconds <= DateTimeOffset.MaxValue.ToUnixTimeSeconds()
-                ? DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime
-                : DateTime.UtcNow;
-        var today = DateOnly.FromDateTime(utc);
+        var today = DateOnly.FromDateTime(ReadSourceDateEpoch() ?? DateTime.UtcNow);
         return parsed.GetValue(CurrentDateOption) is { } now
             ? DateArgumentParser.Parse(CurrentDateOption.Name, now, today)
             : today;
+    }
+
+    private static DateTime? ReadSourceDateEpoch()
+    {
+        var text = System.Environment.GetEnvironmentVariable("SOURCE_DATE_EPOCH");
+        var isNumber = long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds);
+        if (!isNumber || seconds > DateTimeOffset.MaxValue.ToUnixTimeSeconds())
+        {
+            return null;
+        }
+
+        return DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime;
     }
 
     private static string FindRepositoryRoot(string folder)

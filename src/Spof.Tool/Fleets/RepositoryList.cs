@@ -86,8 +86,9 @@ internal static class RepositoryList
     }
 
     /// <summary>Returns the last segment of a path or Git URL, without a <c>.git</c> suffix.</summary>
-    public static string GetRepositoryName(string source) =>
-        source.TrimEnd('/', '\\').Split('/', '\\', ':')[^1] is var last && last.EndsWith(".git", StringComparison.Ordinal)
-            ? last[..^".git".Length]
-            : last;
+    public static string GetRepositoryName(string source)
+    {
+        var lastSegment = source.TrimEnd('/', '\\').Split('/', '\\', ':')[^1];
+        return lastSegment.EndsWith(".git", StringComparison.Ordinal) ? lastSegment[..^".git".Length] : lastSegment;
+    }
 }

@@ -54,11 +54,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
     /// <exception cref="UserError">The format or extension is unknown, or the path is not a valid file path.</exception>
     public static OutputTarget Parse(string text)
     {
-        var equals = text.IndexOf('=', StringComparison.Ordinal);
-        var target =
-            equals > 0 && Enum.TryParse<OutputFormat>(text[..equals], ignoreCase: true, out var named)
-                ? new OutputTarget(named, text[(equals + 1)..])
-                : FromFileExtension(text);
+        var target = ParseWithExplicitFormat(text) ?? FromFileExtension(text);
         if (string.IsNullOrWhiteSpace(target.Path))
         {
             throw new UserError(
@@ -79,6 +75,17 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
         }
 
         return target;
+    }
+
+    private static OutputTarget? ParseWithExplicitFormat(string text)
+    {
+        var equals = text.IndexOf('=', StringComparison.Ordinal);
+        if (equals <= 0 || !Enum.TryParse<OutputFormat>(text[..equals], ignoreCase: true, out var format))
+        {
+            return null;
+        }
+
+        return new OutputTarget(format, text[(equals + 1)..]);
     }
 
     /// <summary>Determines whether the file's folder exists or may be created.</summary>

@@ -98,6 +98,11 @@ internal static class ScanPipeline
     /// <summary>Throws if the requested environment is unknown. Otherwise a typo would silently select the default one.</summary>
     private static void ThrowIfEnvironmentIsUnknown(ScanRequest request, CodeModel code, ManifestModel manifests)
     {
+        var requested = request.Environment ?? request.Settings.Environment;
+        if (requested is null || EnvironmentNames.GetRank(requested) >= 0)
+        {
+            return;
+        }
         string[] found =
         [
             .. manifests
@@ -106,17 +111,16 @@ internal static class ScanPipeline
                 .Distinct()
                 .Order(StringComparer.Ordinal),
         ];
-        var names = manifests
-            .Inputs.Select(input => input.Path)
-            .Concat(found)
-            .Concat(code.Projects.SelectMany(p => p.Configuration).Select(file => file.Environment ?? ""));
-        if (
-            (request.Environment ?? request.Settings.Environment) is { } requested
-            && EnvironmentNames.GetRank(requested) < 0
-            && found.Length > 0
-            && request.Settings.Deployments is { Releases: [], Overlays: [], ValuesFiles: [], Modules: [], VariableFiles: [] }
-            && !names.Any(name => EnvironmentNames.ContainsWholeWords(name, requested))
-        )
+        var hasConfiguredDeployments =
+            request.Settings.Deployments is not { Releases: [], Overlays: [], ValuesFiles: [], Modules: [], VariableFiles: [] };
+        if (found.Length == 0 || hasConfiguredDeployments)
+        {
+            return;
+        }
+
+        var codeEnvironments = code.Projects.SelectMany(p => p.Configuration).Select(file => file.Environment ?? "");
+        var names = manifests.Inputs.Select(input => input.Path).Concat(found).Concat(codeEnvironments);
+        if (!names.Any(name => EnvironmentNames.ContainsWholeWords(name, requested)))
         {
             throw new UserError(
                 $"The environment '{requested}' does not appear in the scanned files. Found: {string.Join(", ", found)}"

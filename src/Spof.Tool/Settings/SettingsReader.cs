@@ -51,14 +51,16 @@ internal static class SettingsReader
                 : null,
             ShouldReportOnlyNewFindings = GetBoolean(gate, "newOnly") ?? false,
         };
-        return
-            settings.IsAvailabilityGateEnabled
-            && settings.EntryPoints.All(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is null)
-            ? throw new SettingsException(
+        var hasSlo = settings.EntryPoints.Any(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is not null);
+        if (settings.IsAvailabilityGateEnabled && !hasSlo)
+        {
+            throw new SettingsException(
                 gate!["budget"]!.At,
                 "'budget' requires an SLO; set 'target' on at least one entry point"
-            )
-            : settings;
+            );
+        }
+
+        return settings;
     }
 
     private static HelmReleaseSetting ParseHelmRelease(YamlNode node)

@@ -122,9 +122,12 @@ internal static class YamlValues
         }
 
         var isNumber = double.TryParse(node.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
-        return isNumber && value >= min && value <= max
-            ? value
-            : throw CreateInvalidValueError(node, key, $"a number from {min} to {max}");
+        if (isNumber && value >= min && value <= max)
+        {
+            return value;
+        }
+
+        throw CreateInvalidValueError(node, key, $"a number from {min} to {max}");
     }
 
     /// <summary>Returns a duration such as 90s, 30m, 4h or 2d, or null if the key is absent.</summary>
@@ -135,24 +138,29 @@ internal static class YamlValues
             return null;
         }
 
-        var text = node.Text ?? "";
-        var unit =
+        return ParseDuration(node.Text ?? "")
+            ?? throw CreateInvalidValueError(node, key, "a duration such as 90s, 30m, 4h or 2d");
+    }
+
+    private static TimeSpan? ParseDuration(string text)
+    {
+        if (
             text.Length < 2
-                ? TimeSpan.Zero
-                : text[^1] switch
-                {
-                    's' => TimeSpan.FromSeconds(1),
-                    'm' => TimeSpan.FromMinutes(1),
-                    'h' => TimeSpan.FromHours(1),
-                    'd' => TimeSpan.FromDays(1),
-                    _ => TimeSpan.Zero,
-                };
-        return
-            unit > TimeSpan.Zero
-            && double.TryParse(text[..^1], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
-            && count is > 0 and < 10_000
-            ? unit * count
-            : throw CreateInvalidValueError(node, key, "a duration such as 90s, 30m, 4h or 2d");
+            || !double.TryParse(text[..^1], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
+        )
+        {
+            return null;
+        }
+
+        TimeSpan? unit = text[^1] switch
+        {
+            's' => TimeSpan.FromSeconds(1),
+            'm' => TimeSpan.FromMinutes(1),
+            'h' => TimeSpan.FromHours(1),
+            'd' => TimeSpan.FromDays(1),
+            _ => null,
+        };
+        return count is > 0 and < 10_000 ? unit * count : null;
     }
 
     public static int? GetInteger(YamlNode? parent, string key, int min, int max)
@@ -162,9 +170,12 @@ internal static class YamlValues
             return null;
         }
 
-        return node.IntegerValue is { } value && value >= min && value <= max
-            ? value
-            : throw CreateInvalidValueError(node, key, $"a whole number from {min} to {max}");
+        if (node.IntegerValue is not { } value || value < min || value > max)
+        {
+            throw CreateInvalidValueError(node, key, $"a whole number from {min} to {max}");
+        }
+
+        return value;
     }
 
     public static bool? GetBoolean(YamlNode? parent, string key) =>
@@ -179,9 +190,14 @@ internal static class YamlValues
         }
 
         // Enum.TryParse also accepts numbers, which are not valid here.
-        return Enum.TryParse<T>(node.Text, ignoreCase: true, out var value) && !char.IsDigit(node.Text![0]) && node.Text[0] != '-'
-            ? value
-            : throw CreateInvalidValueError(node, key, $"one of {string.Join(", ", Enum.GetNames<T>().Select(ToCamelCase))}");
+        var isNumeric = node.Text is [var first, ..] && (char.IsDigit(first) || first == '-');
+        if (isNumeric || !Enum.TryParse<T>(node.Text, ignoreCase: true, out var value))
+        {
+            var names = string.Join(", ", Enum.GetNames<T>().Select(ToCamelCase));
+            throw CreateInvalidValueError(node, key, $"one of {names}");
+        }
+
+        return value;
     }
 
     /// <summary>Creates the exception for a value that is not of the form that its key requires.</summary>

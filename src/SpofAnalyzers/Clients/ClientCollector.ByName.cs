@@ -14,23 +14,18 @@ internal sealed partial class ClientCollector
 
     private bool TryAddUnboundRegistration(ExpressionSyntax expression, UnboundNameMatcher match)
     {
-        if (
-            expression is not InvocationExpressionSyntax call
-            || SyntaxNameIndex.GetSimpleName(call) is not { } method
-            || !IsRegistration(call, method, match)
-            || match.GetOperation(call) is not { } operation
-        )
+        if (expression is not InvocationExpressionSyntax call || SyntaxNameIndex.GetSimpleName(call) is not { } method)
+        {
+            return false;
+        }
+
+        if (!IsRegistration(call, method, match) || match.GetOperation(call) is not { } operation)
         {
             return false;
         }
 
         var types = GetTypeArguments(call);
-        var nameArgument =
-            method == "AddHttpClient"
-            && UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "name") is { } argument
-            && match.MayBeStringOrUri(argument)
-                ? match.GetOperation(argument)
-                : null;
+        var nameArgument = method == "AddHttpClient" ? FindUnboundNameArgument(call, match) : null;
         if (nameArgument is null && types is [])
         {
             return method == "AddHttpClient"; // This overload registers only the factory, not a client.
@@ -41,7 +36,7 @@ internal sealed partial class ClientCollector
             : ClientNames.GetNameOrSourceText(nameArgument, _context, _cancellationToken);
         var kindByTypes = types is [] ? ClientKind.Named : ClientKind.Typed;
         var kind = method.StartsWith("AddRefit", StringComparison.Ordinal) ? ClientKind.Refit : kindByTypes;
-        var builder = GetOrAddRegisteredClient(name, kind, new ClientRegistration(operation, _context, null));
+        var builder = GetOrAddRegisteredClient(name, kind, new ClientRegistration(operation, _context, Path: null));
         builder.IsMatchedByName = true;
         builder.IsOwnedByCallingProject = false; // Calling projects report only registrations that bind.
         builder.CanTrackUsage = false;
@@ -58,23 +53,31 @@ internal sealed partial class ClientCollector
             builder.GeneratedClients.Add(name);
         }
 
-        builder.Types.AddRange(
-            types
-                .Select(match.GetExpressionType)
-                .OfType<INamedTypeSymbol>()
-                .Where(t => t.TypeKind != TypeKind.Error)
-                .Select(t => t.OriginalDefinition)
-        );
+        var resolvedTypes = types
+            .Select(match.GetExpressionType)
+            .OfType<INamedTypeSymbol>()
+            .Where(t => t.TypeKind != TypeKind.Error);
+        builder.Types.AddRange(resolvedTypes.Select(t => t.OriginalDefinition));
+
+        var addressProperty = builder.IsGrpc ? "Address" : "BaseAddress";
         foreach (var link in GetBuilderChain(call))
         {
-            AddAddress(
-                builder,
-                SyntacticAssignments.FindAssignedValue(link.ArgumentList, builder.IsGrpc ? "Address" : "BaseAddress"),
-                match
-            );
+            var address = SyntacticAssignments.FindAssignedValue(link.ArgumentList, addressProperty);
+            AddAddress(builder, address, match);
         }
 
         return true;
+    }
+
+    private static IOperation? FindUnboundNameArgument(InvocationExpressionSyntax call, UnboundNameMatcher match)
+    {
+        var argument = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "name");
+        if (argument is null || !match.MayBeStringOrUri(argument))
+        {
+            return null;
+        }
+
+        return match.GetOperation(argument);
     }
 
     /// <summary>
@@ -126,44 +129,50 @@ internal sealed partial class ClientCollector
     {
         if (expression is BaseObjectCreationExpressionSyntax creation)
         {
-            return SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
-                && SyntaxNameIndex.GetSimpleName(createdType) == "HttpClient"
-                && match.IsTypeInNamespaces(createdType, ["System.Net.Http"])
+            return IsHttpClientCreation(creation, match)
                 && match.GetOperation(creation) is { } creationOperation
                 && AddUnboundHttpClientCreation(creation, creationOperation, match);
         }
 
-        if (
-            expression is not InvocationExpressionSyntax call
-            || UnboundNameMatcher.GetReceiverExpression(call) is not { } type
-            || match.GetOperation(call) is not { } operation
-        )
+        if (expression is not InvocationExpressionSyntax call || UnboundNameMatcher.GetReceiverExpression(call) is not { } type)
         {
             return false;
         }
 
-        ClientFactBuilder? builder = SyntaxNameIndex.GetSimpleName(call) switch
+        if (match.GetOperation(call) is not { } operation)
         {
-            "ForAddress" when HasSimpleName(type, "GrpcChannel") && match.IsTypeInNamespaces(type, ["Grpc.Net.Client"]) => new(
-                operation.GetContainingTypeName(),
-                ClientKind.AdHoc,
-                operation.GetNameLocation()
-            )
+            return false;
+        }
+
+        var method = SyntaxNameIndex.GetSimpleName(call);
+        if (method == "ForAddress" && HasSimpleName(type, "GrpcChannel") && match.IsTypeInNamespaces(type, ["Grpc.Net.Client"]))
+        {
+            var channel = new ClientFactBuilder(operation.GetContainingTypeName(), ClientKind.AdHoc, operation.GetNameLocation())
             {
                 IsGrpc = true,
-            },
-            "For"
-                when HasSimpleName(type, "RestService")
-                    && GetTypeArguments(call) is [var contract, ..]
-                    && match.IsTypeInNamespaces(type, ["Refit"]) => new(
-                SyntaxNameIndex.GetSimpleName(contract) ?? contract.ToString(),
-                ClientKind.Refit,
-                operation.GetNameLocation()
-            ),
-            _ => null,
-        };
-        return builder is not null && TryAddUnboundClientWithAddress(builder, call, operation, match);
+            };
+            return TryAddUnboundClientWithAddress(channel, call, operation, match);
+        }
+
+        if (method != "For" || !HasSimpleName(type, "RestService"))
+        {
+            return false;
+        }
+
+        if (GetTypeArguments(call) is not [var contract, ..] || !match.IsTypeInNamespaces(type, ["Refit"]))
+        {
+            return false;
+        }
+
+        var contractName = SyntaxNameIndex.GetSimpleName(contract) ?? contract.ToString();
+        var refitClient = new ClientFactBuilder(contractName, ClientKind.Refit, operation.GetNameLocation());
+        return TryAddUnboundClientWithAddress(refitClient, call, operation, match);
     }
+
+    private static bool IsHttpClientCreation(BaseObjectCreationExpressionSyntax creation, UnboundNameMatcher match) =>
+        SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
+        && SyntaxNameIndex.GetSimpleName(createdType) == "HttpClient"
+        && match.IsTypeInNamespaces(createdType, ["System.Net.Http"]);
 
     private bool AddUnboundHttpClientCreation(
         BaseObjectCreationExpressionSyntax creation,
@@ -210,10 +219,18 @@ internal sealed partial class ClientCollector
         if (
             expression is not InvocationExpressionSyntax call
             || UnboundNameMatcher.GetReceiverExpression(call) is not { } receiver
-            || !_context.IsType(match.GetExpressionType(receiver), HttpClientMethods.HttpClientTypeName)
-            || match.GetOperation(call) is not { } operation
-            || FindClientsForReceiver(match.GetOperation(receiver)) is not [_, ..] builders
         )
+        {
+            return false;
+        }
+
+        var isHttpClient = _context.IsType(match.GetExpressionType(receiver), HttpClientMethods.HttpClientTypeName);
+        if (!isHttpClient || match.GetOperation(call) is not { } operation)
+        {
+            return false;
+        }
+
+        if (FindClientsForReceiver(match.GetOperation(receiver)) is not [_, ..] builders)
         {
             return false;
         }
@@ -240,57 +257,71 @@ internal sealed partial class ClientCollector
     /// </summary>
     private bool TryAddUnboundCallOfUnknownClient(ExpressionSyntax expression, UnboundNameMatcher match)
     {
-        if (
-            expression is not InvocationExpressionSyntax call
-            || UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "requestUri") is not { } uri
-            || !match.IsAnyImported(["System.Net.Http"], call)
-            || !match.MayCallMethod(call, ["HttpClient"], m =>
-                m.ContainingType.Name is "HttpClient" or "HttpClientJsonExtensions"
-            )
-            || !match.MayBeStringOrUri(uri)
-            || match.GetOperation(call) is not { } operation
-        )
+        if (expression is not InvocationExpressionSyntax call)
+        {
+            return false;
+        }
+
+        var uri = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "requestUri");
+        if (uri is null || !MayCallHttpClient(call, match) || !match.MayBeStringOrUri(uri))
+        {
+            return false;
+        }
+
+        if (match.GetOperation(call) is not { } operation)
         {
             return false;
         }
 
         var address = UnboundAddressResolver.Resolve(uri, match, _context, _cancellationToken);
-        if (
-            address.Text is not { } text
-            || !text.StartsWith("http", StringComparison.OrdinalIgnoreCase)
-            || UriEndpointParser.Parse(text) is not { Endpoints.Count: > 0 }
-        )
+        if (!IsAbsoluteHttpUrl(address.Text))
         {
             return false;
         }
 
-        var name = operation.GetContainingTypeName();
-        var isDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(operation);
-        var draft = _builders.Find(d =>
+        var builder = GetOrAddUnknownClient(operation);
+        var method = SyntaxNameIndex.GetSimpleName(call)!;
+        var site = new ClientCallSite(
+            method,
+            !HttpClientMethods.IsSafeMethodName(method),
+            CallOutcome.Unknown,
+            IsInResiliencePipeline: false,
+            address,
+            operation.GetNameLocation()
+        );
+        builder.Calls.Add(site);
+        return true;
+    }
+
+    private static bool MayCallHttpClient(InvocationExpressionSyntax call, UnboundNameMatcher match) =>
+        match.IsAnyImported(["System.Net.Http"], call)
+        && match.MayCallMethod(call, ["HttpClient"], m => m.ContainingType.Name is "HttpClient" or "HttpClientJsonExtensions");
+
+    private static bool IsAbsoluteHttpUrl(string? text) =>
+        text is not null
+        && text.StartsWith("http", StringComparison.OrdinalIgnoreCase)
+        && UriEndpointParser.Parse(text) is { Endpoints.Count: > 0 };
+
+    private ClientFactBuilder GetOrAddUnknownClient(IOperation call)
+    {
+        var name = call.GetContainingTypeName();
+        var isDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(call);
+        var existing = _builders.Find(d =>
             d is { IsMatchedByName: true, Kind: ClientKind.AdHoc, IsGrpc: false }
             && d.Name == name
             && d.IsDevelopmentOnly == isDevelopmentOnly
-        )
-            ?? AddClient(
-                new(name, ClientKind.AdHoc, operation.GetNameLocation())
-                {
-                    IsMatchedByName = true,
-                    Resilience = ResilienceCombination.CreateUnknown(operation.GetNameLocation()),
-                },
-                operation
-            );
-        var method = SyntaxNameIndex.GetSimpleName(call)!;
-        draft.Calls.Add(
-            new(
-                method,
-                !HttpClientMethods.IsSafeMethodName(method),
-                CallOutcome.Unknown,
-                IsInResiliencePipeline: false,
-                address,
-                operation.GetNameLocation()
-            )
         );
-        return true;
+        if (existing is not null)
+        {
+            return existing;
+        }
+
+        var builder = new ClientFactBuilder(name, ClientKind.AdHoc, call.GetNameLocation())
+        {
+            IsMatchedByName = true,
+            Resilience = ResilienceCombination.CreateUnknown(call.GetNameLocation()),
+        };
+        return AddClient(builder, call);
     }
 
     private void AddAddress(ClientFactBuilder builder, ExpressionSyntax? address, UnboundNameMatcher match)

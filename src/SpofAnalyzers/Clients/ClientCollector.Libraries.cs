@@ -21,14 +21,12 @@ internal sealed partial class ClientCollector
     /// <summary>Visits the settings and calls in other projects that declare, register or request these clients.</summary>
     private void VisitUsesInReferencedProjects()
     {
-        var libraries = _builders
-            .SelectMany(d =>
-                d.Types.SelectMany(GetTypeAndBaseTypes)
-                    .SelectMany(t => t.DeclaringSyntaxReferences)
-                    .Select(r => r.SyntaxTree)
-                    .Concat(d.ExternalRegistration?.SourceTree is { } tree ? [tree] : [])
-            )
-            .Concat(_context.Sources.ReferencedCompilations.SelectMany(l => l.SyntaxTrees).Where(RequestsRegisteredClient))
+        var declaringTrees = _builders.SelectMany(GetDeclaringAndRegisteringTrees);
+        var requestingTrees = _context
+            .Sources.ReferencedCompilations.SelectMany(l => l.SyntaxTrees)
+            .Where(RequestsRegisteredClient);
+        var libraries = declaringTrees
+            .Concat(requestingTrees)
             .Select(_context.Sources.FindContainingCompilation)
             .OfType<Compilation>()
             .Where(c => c != _context.Compilation)
@@ -36,42 +34,71 @@ internal sealed partial class ClientCollector
             .ToList();
         foreach (var tree in libraries.SelectMany(l => l.SyntaxTrees))
         {
-            foreach (
-                var assignment in GetCandidateExpressions<AssignmentExpressionSyntax>(tree, m => m.Settings).OfType<SyntaxNode>()
-            )
-            {
-                if (_bodies.GetOperation(assignment, _cancellationToken) is ISimpleAssignmentOperation operation)
-                {
-                    VisitPropertyAssignment(operation);
-                }
-            }
+            VisitSettingsAndCalls(tree);
+        }
+    }
 
-            foreach (
-                var invocation in GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Calls).OfType<SyntaxNode>()
-            )
+    private IEnumerable<SyntaxTree> GetDeclaringAndRegisteringTrees(ClientFactBuilder builder)
+    {
+        var declarations = builder.Types.SelectMany(GetTypeAndBaseTypes).SelectMany(t => t.DeclaringSyntaxReferences);
+        var trees = declarations.Select(r => r.SyntaxTree);
+        return builder.ExternalRegistration?.SourceTree is { } registeringTree ? trees.Append(registeringTree) : trees;
+    }
+
+    private void VisitSettingsAndCalls(SyntaxTree tree)
+    {
+        var assignments = GetCandidateExpressions<AssignmentExpressionSyntax>(tree, m => m.Settings).OfType<SyntaxNode>();
+        foreach (var assignment in assignments)
+        {
+            if (_bodies.GetOperation(assignment, _cancellationToken) is ISimpleAssignmentOperation operation)
             {
-                if (_bodies.GetOperation(invocation, _cancellationToken) is IInvocationOperation operation)
-                {
-                    VisitHttpCall(operation);
-                }
+                VisitPropertyAssignment(operation);
+            }
+        }
+
+        var invocations = GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Calls).OfType<SyntaxNode>();
+        foreach (var invocation in invocations)
+        {
+            if (_bodies.GetOperation(invocation, _cancellationToken) is IInvocationOperation operation)
+            {
+                VisitHttpCall(operation);
             }
         }
     }
 
     /// <summary>Returns true if a file calls <c>CreateClient</c> with the name of a client that is registered here.</summary>
-    private bool RequestsRegisteredClient(SyntaxTree tree) =>
-        _builders.Exists(d => d is { Kind: ClientKind.Named, IsRegistered: true })
-        && GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Constructions)
-            .OfType<InvocationExpressionSyntax>()
-            .Any(i =>
-                SyntaxNameIndex.GetSimpleName(i) == "CreateClient"
-                && _bodies.GetOperation(i, _cancellationToken) is IInvocationOperation create
-                && HttpClientFactoryCalls.IsCreateClient(create, _context)
-                && create.Arguments.FindArgument("name") is { } name
-                && ClientNames.GetConstantName(name, _context, _cancellationToken) is { } clientName
-                && _buildersByName.TryGetValue(clientName, out var builder)
-                && builder.IsRegistered
-            );
+    private bool RequestsRegisteredClient(SyntaxTree tree)
+    {
+        if (!_builders.Exists(d => d is { Kind: ClientKind.Named, IsRegistered: true }))
+        {
+            return false;
+        }
+
+        var calls = GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Constructions)
+            .OfType<InvocationExpressionSyntax>();
+        return calls.Any(CreatesRegisteredClient);
+    }
+
+    private bool CreatesRegisteredClient(InvocationExpressionSyntax call)
+    {
+        if (SyntaxNameIndex.GetSimpleName(call) != "CreateClient")
+        {
+            return false;
+        }
+
+        if (_bodies.GetOperation(call, _cancellationToken) is not IInvocationOperation create)
+        {
+            return false;
+        }
+
+        if (!HttpClientFactoryCalls.IsCreateClient(create, _context) || create.Arguments.FindArgument("name") is not { } name)
+        {
+            return false;
+        }
+
+        var clientName = ClientNames.GetConstantName(name, _context, _cancellationToken);
+        return clientName is not null && _buildersByName.TryGetValue(clientName, out var builder) && builder.IsRegistered;
+    }
 
     private static IEnumerable<INamedTypeSymbol> GetTypeAndBaseTypes(INamedTypeSymbol type)
     {

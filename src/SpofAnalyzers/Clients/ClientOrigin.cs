@@ -56,11 +56,17 @@ internal abstract record ClientOrigin
         IInvocationOperation create,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        create.Arguments.FindArgument("name") is { } name
-        && ClientNames.GetNameOrSourceText(name, context, cancellationToken) is { Length: > 0 } known
-            ? new Named(known)
-            : new Creation(create.Syntax.SyntaxTree, create.Syntax.SpanStart);
+    )
+    {
+        var argument = create.Arguments.FindArgument("name");
+        var name = argument is null ? null : ClientNames.GetNameOrSourceText(argument, context, cancellationToken);
+        if (name is { Length: > 0 })
+        {
+            return new Named(name);
+        }
+
+        return new Creation(create.Syntax.SyntaxTree, create.Syntax.SpanStart);
+    }
 }
 
 /// <summary>Recognizes calls to <c>IHttpClientFactory</c>.</summary>

@@ -39,14 +39,18 @@ internal sealed class ClientUsageClassifier(
 
     /// <summary>Returns true if the client's types are declared in this compilation and no other assembly can use them.</summary>
     private bool IsPrivateToCompilation(ClientFactBuilder builder) =>
-        builder.Types.Count > 0
-        && builder.Types.TrueForAll(t =>
-            SymbolEqualityComparer.Default.Equals(t.ContainingAssembly, context.Compilation.Assembly)
-            && (
-                context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
-                || (IsInternal(t) && !HasInternalsVisibleTo)
-            )
-        );
+        builder.Types.Count > 0 && builder.Types.TrueForAll(IsPrivateToCompilation);
+
+    private bool IsPrivateToCompilation(INamedTypeSymbol type)
+    {
+        if (!SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, context.Compilation.Assembly))
+        {
+            return false;
+        }
+
+        var isLibrary = context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary;
+        return !isLibrary || (IsInternal(type) && !HasInternalsVisibleTo);
+    }
 
     private bool HasInternalsVisibleTo =>
         context.Compilation.Assembly.GetAttributes().Any(a => a.AttributeClass?.Name == "InternalsVisibleToAttribute");

@@ -26,13 +26,16 @@ internal static class ProxyClusters
     {
         var parts = key.Split(':');
         var at = parts.Length - 5;
-        return
-            at >= 0
-            && EqualsIgnoreCase(parts[at], "Clusters")
+        if (at < 0)
+        {
+            return null;
+        }
+
+        var isDestinationAddress =
+            EqualsIgnoreCase(parts[at], "Clusters")
             && EqualsIgnoreCase(parts[at + 2], "Destinations")
-            && EqualsIgnoreCase(parts[at + 4], "Address")
-            ? string.Join(":", parts, 0, at + 2)
-            : null;
+            && EqualsIgnoreCase(parts[at + 4], "Address");
+        return isDestinationAddress ? string.Join(":", parts, 0, at + 2) : null;
 
         static bool EqualsIgnoreCase(string part, string name) => part.Equals(name, StringComparison.OrdinalIgnoreCase);
     }

@@ -21,10 +21,13 @@ internal static class ServiceDiscoveryConfiguration
     public static string? GetEndpointListKey(string key)
     {
         var parts = key.Split(':');
-        var isEndpoint =
-            parts[0].Equals("services", StringComparison.OrdinalIgnoreCase)
-            && (parts.Length == 3 || (parts.Length == 4 && parts[3].Length > 0 && parts[3].All(char.IsDigit)));
-        return isEndpoint ? string.Join(":", parts, 0, 3) : null;
+        if (!parts[0].Equals("services", StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
+        var isListItem = parts is [_, _, _, { Length: > 0 } index] && index.All(char.IsDigit);
+        return parts.Length == 3 || isListItem ? string.Join(":", parts, 0, 3) : null;
     }
 
     /// <summary>

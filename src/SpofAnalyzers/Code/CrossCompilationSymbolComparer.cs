@@ -8,15 +8,20 @@ internal sealed class CrossCompilationSymbolComparer : IEqualityComparer<ISymbol
 
     public static CrossCompilationSymbolComparer Instance { get; } = new();
 
-    public bool Equals(ISymbol? x, ISymbol? y) =>
-        SymbolEqualityComparer.Default.Equals(x, y)
-        || (
-            x is { IsDefinition: true }
-            && y is { IsDefinition: true }
-            && x.Kind == y.Kind
-            && x.Name == y.Name
-            && IsSameDeclaration(x, y)
-        );
+    public bool Equals(ISymbol? x, ISymbol? y)
+    {
+        if (SymbolEqualityComparer.Default.Equals(x, y))
+        {
+            return true;
+        }
+
+        if (x is not { IsDefinition: true } || y is not { IsDefinition: true })
+        {
+            return false;
+        }
+
+        return x.Kind == y.Kind && x.Name == y.Name && IsSameDeclaration(x, y);
+    }
 
     public int GetHashCode(ISymbol? obj) =>
         obj is null

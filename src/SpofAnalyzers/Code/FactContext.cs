@@ -111,15 +111,23 @@ internal sealed class FactContext
     /// <remarks>
     /// The names are compared first, because a type lookup searches every referenced assembly in each compilation.
     /// </remarks>
-    public bool IsType(ITypeSymbol? type, string metadataName) =>
-        type is not null
-        && metadataName.EndsWith(type.MetadataName, StringComparison.Ordinal)
-        && (
-            (
-                GetTypeByMetadataName(metadataName) is { } known
-                && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, known)
-            ) || IsSameTypeInOtherProject(type, metadataName)
-        );
+    public bool IsType(ITypeSymbol? type, string metadataName)
+    {
+        if (type is null || !metadataName.EndsWith(type.MetadataName, StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        if (
+            GetTypeByMetadataName(metadataName) is { } known
+            && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, known)
+        )
+        {
+            return true;
+        }
+
+        return IsSameTypeInOtherProject(type, metadataName);
+    }
 
     /// <summary>Returns the cached instance of a type for this compilation, and creates it on first use.</summary>
     /// <remarks>Nothing is cached if the creation is canceled.</remarks>

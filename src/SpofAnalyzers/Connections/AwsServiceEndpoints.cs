@@ -104,9 +104,17 @@ internal static class AwsServiceEndpoints
             && char.IsUpper(region[1])
             && char.IsUpper(region[2])
             && char.IsDigit(region[region.Length - 1]);
-        var direction = isRegionFieldName ? region.Substring(2, region.Length - 3) : "";
-        return isRegionFieldName && direction.Skip(1).All(char.IsLower)
-            ? $"{region.Substring(0, 2)}-{direction}-{region[region.Length - 1]}".ToLowerInvariant()
-            : null;
+        if (!isRegionFieldName)
+        {
+            return null;
+        }
+
+        var direction = region.Substring(2, region.Length - 3);
+        if (!direction.Skip(1).All(char.IsLower))
+        {
+            return null;
+        }
+
+        return $"{region.Substring(0, 2)}-{direction}-{region[region.Length - 1]}".ToLowerInvariant();
     }
 }

@@ -11,14 +11,18 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
     public AddressFact? ResolveClientAddress(IOperation client, IReadOnlyCollection<IArgumentOperation> arguments) =>
         ResolveFromSettings(client, isClientItself: true)
         ?? ResolveFromArguments(arguments)
-        ?? arguments
-            .Select(a =>
-                ObjectPropertyValues.GetLambda(a.Value) is { Symbol.Parameters: [.., { Type.Name: var options }] } lambda
-                    ? ResolveFromSettings(ObjectPropertyValues.FromLambdaParameter(lambda, options))
-                        ?? ResolveFromBindCall(lambda)
-                    : null
-            )
-            .FirstOrDefault(a => a is not null);
+        ?? arguments.Select(ResolveFromSetupLambda).FirstOrDefault(address => address is not null);
+
+    private AddressFact? ResolveFromSetupLambda(IArgumentOperation argument)
+    {
+        if (ObjectPropertyValues.GetLambda(argument.Value) is not { Symbol.Parameters: [.., var options] } lambda)
+        {
+            return null;
+        }
+
+        var settings = ObjectPropertyValues.FromLambdaParameter(lambda, options.Type.Name);
+        return ResolveFromSettings(settings) ?? ResolveFromBindCall(lambda);
+    }
 
     /// <summary>Returns true if creating an instance of the settings type counts as a separate connection.</summary>
     public static bool IsConnectionSettingsType(ITypeSymbol type, LibraryModels models) =>
@@ -173,21 +177,14 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
     /// </summary>
     private AddressFact? ResolveFromBindCall(IAnonymousFunctionOperation setup)
     {
-        var keys = (
-            from call in setup.Descendants().OfType<IInvocationOperation>()
-            where
-                call.TargetMethod.Name == "Bind"
-                && call.Arguments.FindArgument("instance")?.UnwrapConversionsAndAwaits() is IParameterReferenceOperation
-            let section = new[]
-            {
-                ValueFlow.GetSection(call.Arguments[0].Value.UnwrapConversionsAndAwaits(), context, cancellationToken),
-                call.Arguments.FindArgument("key") is { } key ? ValueFlow.GetText(key, context, cancellationToken) : "",
-            }
-            where !section.Contains(null)
-            from property in api.Address.Properties
-            select string.Join(":", section.Where(s => s != "").Append(property))
-        ).ToList();
-        if ((keys.Find(k => context.Configuration.GetValues(k).Any()) ?? keys.LastOrDefault()) is not { } addressKey)
+        var keys = setup
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Where(BindsParameter)
+            .SelectMany(GetBoundAddressKeys)
+            .ToList();
+        var addressKey = keys.Find(k => context.Configuration.GetValues(k).Any()) ?? keys.LastOrDefault();
+        if (addressKey is null)
         {
             return null;
         }
@@ -198,6 +195,25 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
             Key = addressKey,
             Location = setup.Syntax.GetLocation(),
         };
+    }
+
+    private static bool BindsParameter(IInvocationOperation call) =>
+        call.TargetMethod.Name == "Bind"
+        && call.Arguments.FindArgument("instance")?.UnwrapConversionsAndAwaits() is IParameterReferenceOperation;
+
+    private IEnumerable<string> GetBoundAddressKeys(IInvocationOperation bindCall)
+    {
+        var section = ValueFlow.GetSection(bindCall.Arguments[0].Value.UnwrapConversionsAndAwaits(), context, cancellationToken);
+        var subsection = bindCall.Arguments.FindArgument("key") is { } key
+            ? ValueFlow.GetText(key, context, cancellationToken)
+            : "";
+        if (section is null || subsection is null)
+        {
+            return [];
+        }
+
+        var segments = new[] { section, subsection }.Where(segment => segment != "");
+        return api.Address.Properties.Select(property => string.Join(":", segments.Append(property)));
     }
 
     /// <summary>Resolves the address from a collection of the library's host objects.</summary>

@@ -27,15 +27,7 @@ internal static class ClientConnections
             operation,
             explicitArguments
         );
-        if (
-            api.Server == Server.FileShare
-            && (
-                address is null
-                || !ConnectionValues
-                    .GetKnownConnectionStrings(address, context)
-                    .Any(v => UriEndpointParser.GetUncHost(v.Text) is not null)
-            )
-        )
+        if (api.Server == Server.FileShare && !IsUncPath(address, context))
         {
             return null;
         }
@@ -47,33 +39,53 @@ internal static class ClientConnections
 
         if (api.Server.AwsEndpointPrefix is not null)
         {
-            var at = operation.Syntax.GetLocation();
-            return new(
-                api,
-                explicitArguments.Exists(IsUntraceableAwsSettings)
-                    ? AwsServiceEndpoints.CreateAddressForExternalOptions(at)
-                    : AwsServiceEndpoints.CreateAddressWithUnknownRegion(api, at),
-                [],
-                operation
-            );
+            var location = operation.Syntax.GetLocation();
+            var awsAddress = explicitArguments.Exists(IsUntraceableAwsSettings)
+                ? AwsServiceEndpoints.CreateAddressForExternalOptions(location)
+                : AwsServiceEndpoints.CreateAddressWithUnknownRegion(api, location);
+            return new(api, awsAddress, [], operation);
         }
 
         // A settings object without an address is not a connection: the code that receives or fills it has the address.
         // Any other client counts as a connection.
-        var hasAddressArgument = explicitArguments.Exists(g => Array.IndexOf(api.Address.Parameters, g.Parameter?.Name) >= 0);
-        var isAddressSetElsewhere =
-            api.IsAddressOptional
-            || (api.Form == ApiMemberKind.Constructor && api.Address.IsInPropertiesOnly)
-            || (
-                explicitArguments.Count > 0
-                && (
-                    !hasAddressArgument
-                    || explicitArguments.Exists(g => IsSettingsCreatedElsewhere(g, context, cancellationToken))
-                )
-            );
-        return isAddressSetElsewhere
-            ? null
-            : new(api, CreateUnspecifiedAddress(api, operation.Syntax.GetLocation()), [], operation);
+        if (IsAddressSetElsewhere(api, explicitArguments, context, cancellationToken))
+        {
+            return null;
+        }
+
+        return new(api, CreateUnspecifiedAddress(api, operation.Syntax.GetLocation()), [], operation);
+    }
+
+    private static bool IsUncPath(AddressFact? address, FactContext context)
+    {
+        if (address is null)
+        {
+            return false;
+        }
+
+        var values = ConnectionValues.GetKnownConnectionStrings(address, context);
+        return values.Any(v => UriEndpointParser.GetUncHost(v.Text) is not null);
+    }
+
+    private static bool IsAddressSetElsewhere(
+        ClientApi api,
+        List<IArgumentOperation> explicitArguments,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (api.IsAddressOptional || (api.Form == ApiMemberKind.Constructor && api.Address.IsInPropertiesOnly))
+        {
+            return true;
+        }
+
+        if (explicitArguments.Count == 0)
+        {
+            return false;
+        }
+
+        var hasAddressArgument = explicitArguments.Exists(a => Array.IndexOf(api.Address.Parameters, a.Parameter?.Name) >= 0);
+        return !hasAddressArgument || explicitArguments.Exists(a => IsSettingsCreatedElsewhere(a, context, cancellationToken));
     }
 
     /// <summary>Creates the address fact for a client that is configured without an address.</summary>

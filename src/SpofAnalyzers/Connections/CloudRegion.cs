@@ -21,12 +21,18 @@ internal sealed record CloudRegion(string Name, Location Location)
             return new(field.Name, origin.Syntax.GetLocation());
         }
 
-        return
-            origin?.Type?.SpecialType == SpecialType.System_String
-            && ValueFlow.ResolveAddress(origin, context, cancellationToken)
-                is { Source: AddressSource.Literal, IsPartial: false, Text: { Length: > 0 } text } fact
-            ? new(text, fact.Location)
-            : null;
+        if (origin?.Type?.SpecialType != SpecialType.System_String)
+        {
+            return null;
+        }
+
+        var address = ValueFlow.ResolveAddress(origin, context, cancellationToken);
+        if (address is not { Source: AddressSource.Literal, IsPartial: false, Text: { Length: > 0 } text })
+        {
+            return null;
+        }
+
+        return new(text, address.Location);
 
         IEnumerable<IOperation> GetSource(IOperation region) =>
             region switch

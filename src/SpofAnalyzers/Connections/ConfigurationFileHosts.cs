@@ -79,23 +79,18 @@ internal static class ConfigurationFileHosts
 
     private static string? ParseSingleHost(string key, string value)
     {
-        if (
-            ConfigurationKey.IsNonEndpointKey(key)
-            || ConfigurationKey.IsTelemetry(key)
-            || HealthCheckAddresses.IsHealthCheckKey(key)
-            || NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(key)).Any(OwnAddressKeyWords.Contains)
-            || NameTokenizer.SplitIntoWords(key).Any(InboundKeyWords.Contains)
-        )
+        if (IsExcludedKey(key))
         {
             return null;
         }
 
         var parsed = EndpointParser.Parse(value);
-        if (
-            parsed.Endpoints is not [var endpoint]
-            || HealthCheckAddresses.IsHealthCheckPath(endpoint.Path)
-            || parsed.Options.Any(IsFailoverOption)
-        )
+        if (parsed.Endpoints is not [var endpoint])
+        {
+            return null;
+        }
+
+        if (HealthCheckAddresses.IsHealthCheckPath(endpoint.Path) || parsed.Options.Any(IsFailoverOption))
         {
             return null;
         }
@@ -112,6 +107,13 @@ internal static class ConfigurationFileHosts
         return isHostSetting ? endpoint.Host : null;
     }
 
+    private static bool IsExcludedKey(string key) =>
+        ConfigurationKey.IsNonEndpointKey(key)
+        || ConfigurationKey.IsTelemetry(key)
+        || HealthCheckAddresses.IsHealthCheckKey(key)
+        || NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(key)).Any(OwnAddressKeyWords.Contains)
+        || NameTokenizer.SplitIntoWords(key).Any(InboundKeyWords.Contains);
+
     /// <summary>
     /// Returns true if more than one host is configured: a sibling key differs only in a number, as list items do, or a key in
     /// the section contains one of the <see cref="AlternativeHostKeyWords"/>.
@@ -122,16 +124,19 @@ internal static class ConfigurationFileHosts
         var shape = RemoveDigitsAndLowercase(key);
         return values
             .Select(v => v.Key)
-            .Any(other =>
-                other.StartsWith(parent, StringComparison.OrdinalIgnoreCase)
-                && other.IndexOf(':', parent.Length) < 0
-                && (
-                    NameTokenizer
-                        .SplitIntoWords(other.Substring(parent.Length))
-                        .Any(w => Array.IndexOf(AlternativeHostKeyWords, w) >= 0)
-                    || (other != key && RemoveDigitsAndLowercase(other) == shape)
-                )
-            );
+            .Where(IsInSameSection)
+            .Any(other => NamesAlternativeHost(other) || DiffersOnlyInNumber(other));
+
+        bool IsInSameSection(string other) =>
+            other.StartsWith(parent, StringComparison.OrdinalIgnoreCase) && other.IndexOf(':', parent.Length) < 0;
+
+        bool NamesAlternativeHost(string other)
+        {
+            var words = NameTokenizer.SplitIntoWords(other.Substring(parent.Length));
+            return words.Any(word => Array.IndexOf(AlternativeHostKeyWords, word) >= 0);
+        }
+
+        bool DiffersOnlyInNumber(string other) => other != key && RemoveDigitsAndLowercase(other) == shape;
     }
 
     private static bool IsFailoverOption(string option) =>

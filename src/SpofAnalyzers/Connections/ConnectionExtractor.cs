@@ -36,40 +36,58 @@ internal static class ConnectionExtractor
             }
             else if (made is not null && !isTakenOver)
             {
-                fact = CreateFact(made, null, uses, context, cancellationToken);
+                fact = CreateFact(made, path: null, uses, context, cancellationToken);
             }
+
             if (fact is not null)
             {
                 facts.AddRange(made is null ? [fact] : SplitByCallerAddress(made, fact, uses, context, cancellationToken));
             }
 
             // A target-typed "new(…)" was not selected by name, so it counts as a candidate only if it is a connection.
-            if (fact is not null || isTakenOver || node is not ImplicitObjectCreationExpressionSyntax)
+            var isConnection = fact is not null || isTakenOver;
+            if (node is ImplicitObjectCreationExpressionSyntax && !isConnection)
             {
-                candidates++;
-                bound += isBound ? 1 : 0;
-                matched += !isBound && (fact is not null || byName?.IsRecognized(node) == true) ? 1 : 0;
+                continue;
+            }
+
+            candidates++;
+            if (isBound)
+            {
+                bound++;
+            }
+            else if (fact is not null || byName?.IsRecognized(node) == true)
+            {
+                matched++;
             }
         }
 
-        foreach (
-            var (node, path) in paths.FindInReferencedProjects(tree =>
-                FindCandidates(tree, context.Options.Models, cancellationToken)
-            )
-        )
-        {
-            var through = context.WithArguments(path.Arguments);
-            if (
-                SourceOperations.Get(context).GetOperation(node, cancellationToken) is { } operation
-                && FindConnection(operation, through, cancellationToken) is { } made
-                && !paths.BelongsToCallingProjects(path.Call.Syntax)
-            )
-            {
-                facts.Add(CreateFact(made, path, uses, through, cancellationToken));
-            }
-        }
-
+        facts.AddRange(ExtractFromReferencedProjects(paths, uses, context, cancellationToken));
         return new FactExtractionResult<ConnectionFact>(facts, candidates, bound, matched);
+    }
+
+    private static IEnumerable<ConnectionFact> ExtractFromReferencedProjects(
+        SetupPaths paths,
+        ConnectionUsageAnalysis uses,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var candidates = paths.FindInReferencedProjects(tree => FindCandidates(tree, context.Options.Models, cancellationToken));
+        foreach (var (node, path) in candidates)
+        {
+            var callerContext = context.WithArguments(path.Arguments);
+            if (SourceOperations.Get(context).GetOperation(node, cancellationToken) is not { } operation)
+            {
+                continue;
+            }
+
+            var connection = FindConnection(operation, callerContext, cancellationToken);
+            if (connection is not null && !paths.BelongsToCallingProjects(path.Call.Syntax))
+            {
+                yield return CreateFact(connection, path, uses, callerContext, cancellationToken);
+            }
+        }
     }
 
     /// <summary>
@@ -90,18 +108,23 @@ internal static class ConnectionExtractor
         }
 
         var calls = Callers.Get(context).FindAll(method, cancellationToken) ?? [];
-        var known = calls
-            .Select(c => context.WithArguments(context.Arguments.WithCall(c)))
-            .Select(through =>
-                FindConnection(made.Operation, through, cancellationToken) is { Address.Source: not AddressSource.Unknown } again
-                    ? CreateFact(again, null, uses, through, cancellationToken)
-                    : null
-            )
-            .OfType<ConnectionFact>()
-            .GroupBy(f => (f.Address.Key, f.Address.Text))
-            .Select(g => g.First())
-            .ToList();
-        return known.Count == 0 ? [fact] : known;
+        var known = new List<ConnectionFact>();
+        foreach (var call in calls)
+        {
+            var callerContext = context.WithArguments(context.Arguments.WithCall(call));
+            var connection = FindConnection(made.Operation, callerContext, cancellationToken);
+            if (connection is { Address.Source: not AddressSource.Unknown })
+            {
+                known.Add(CreateFact(connection, path: null, uses, callerContext, cancellationToken));
+            }
+        }
+
+        if (known.Count == 0)
+        {
+            return [fact];
+        }
+
+        return known.GroupBy(f => (f.Address.Key, f.Address.Text)).Select(g => g.First()).ToList();
     }
 
     /// <summary>Returns the calls and object creations whose names suggest a connection, in source order.</summary>
@@ -112,13 +135,12 @@ internal static class ConnectionExtractor
     )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        return models
+        var calls = models
             .ConnectingMethods.SelectMany(n => names.GetCalls(n))
-            .Where(c => CanCreateConnection(c, models, cancellationToken))
-            .Cast<SyntaxNode>()
-            .Concat(models.ConnectingTypes.SelectMany(n => names.GetObjectCreations(n)))
-            .Concat(names.GetObjectCreations("").Where(c => CanCreateConnection(c, models)))
-            .OrderBy(n => n.SpanStart);
+            .Where(c => CanCreateConnection(c, models, cancellationToken));
+        var namedCreations = models.ConnectingTypes.SelectMany(n => names.GetObjectCreations(n));
+        var targetTypedCreations = names.GetObjectCreations(name: "").Where(c => CanCreateConnection(c, models));
+        return calls.Cast<SyntaxNode>().Concat(namedCreations).Concat(targetTypedCreations).OrderBy(n => n.SpanStart);
     }
 
     /// <summary>

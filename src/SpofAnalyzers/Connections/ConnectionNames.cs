@@ -6,48 +6,67 @@ internal static class ConnectionNames
     /// <summary>Returns the <c>DbContext</c> type that the call configures, or null.</summary>
     public static INamedTypeSymbol? FindDbContextType(IOperation operation, FactContext context)
     {
-        if (
-            operation is IInvocationOperation { TargetMethod.TypeArguments: [.., var argument] }
-            && context.Arguments.SubstituteTypeParameter(argument) is INamedTypeSymbol own
-            && IsDbContext(own)
-        )
+        if (operation is IInvocationOperation call && GetDbContextTypeArgument(call, context) is { } own)
         {
             return own;
         }
 
         for (var at = operation.Parent; at is not null; at = at.Parent)
         {
-            if (
-                at is IInvocationOperation { TargetMethod: { Name: var name, TypeArguments: [.., var outer] } }
-                && name.StartsWith("Add", StringComparison.Ordinal)
-                && context.Arguments.SubstituteTypeParameter(outer) is INamedTypeSymbol found
-                && IsDbContext(found)
-            )
+            if (at is not IInvocationOperation outer || !outer.TargetMethod.Name.StartsWith("Add", StringComparison.Ordinal))
             {
-                return found;
+                continue;
+            }
+
+            if (GetDbContextTypeArgument(outer, context) is { } registered)
+            {
+                return registered;
             }
         }
 
-        return operation.GetEnclosingSymbol()?.ContainingType is { } type && IsDbContext(type)
-            ? type
-            : FindDbContextTypeFromSyntax(operation);
+        if (operation.GetEnclosingSymbol()?.ContainingType is { } type && IsDbContext(type))
+        {
+            return type;
+        }
+
+        return FindDbContextTypeFromSyntax(operation);
+    }
+
+    private static INamedTypeSymbol? GetDbContextTypeArgument(IInvocationOperation call, FactContext context)
+    {
+        if (call.TargetMethod.TypeArguments is not [.., var argument])
+        {
+            return null;
+        }
+
+        return context.Arguments.SubstituteTypeParameter(argument) is INamedTypeSymbol type && IsDbContext(type) ? type : null;
     }
 
     /// <summary>
     /// Reads the <c>DbContext</c> type from the syntax of an enclosing call. <c>AddDbContext&lt;T></c> does not bind if any call
     /// in its lambda does not, for example because a package is missing.
     /// </summary>
-    private static INamedTypeSymbol? FindDbContextTypeFromSyntax(IOperation operation) =>
-        operation
-            .Syntax.Ancestors()
-            .OfType<InvocationExpressionSyntax>()
-            .Select(call =>
-                call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name }
-                && name.Identifier.ValueText.Contains("DbContext")
-                    ? operation.SemanticModel?.GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type as INamedTypeSymbol
-                    : null
+    private static INamedTypeSymbol? FindDbContextTypeFromSyntax(IOperation operation)
+    {
+        foreach (var call in operation.Syntax.Ancestors().OfType<InvocationExpressionSyntax>())
+        {
+            if (
+                call.Expression is not MemberAccessExpressionSyntax { Name: GenericNameSyntax name }
+                || !name.Identifier.ValueText.Contains("DbContext")
             )
-            .FirstOrDefault(written => written is not null && IsDbContext(written));
+            {
+                continue;
+            }
+
+            var typeArgument = operation.SemanticModel?.GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type;
+            if (typeArgument is INamedTypeSymbol type && IsDbContext(type))
+            {
+                return type;
+            }
+        }
+
+        return null;
+    }
 
     public static string GetDisplayName(IOperation operation, Server server, AddressFact address)
     {

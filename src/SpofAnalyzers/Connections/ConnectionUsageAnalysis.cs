@@ -137,14 +137,24 @@ internal sealed class ConnectionUsageAnalysis(
     }
 
     /// <summary>Returns the names of the services that a library method registers, or null if they are unknown.</summary>
-    private IReadOnlyCollection<string>? GetRegisteredTypeNames(string method, Func<string?> getTypeArgumentName) =>
-        method.StartsWith("Add", StringComparison.Ordinal)
-        && Array.Find(context.Options.Models.GetMethodModels(method), a =>
+    private IReadOnlyCollection<string>? GetRegisteredTypeNames(string method, Func<string?> getTypeArgumentName)
+    {
+        if (!method.StartsWith("Add", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var apis = context.Options.Models.GetMethodModels(method);
+        var api = Array.Find(apis, a =>
             a.CreatesConnection && (a.TypeArgument is null || a.TypeArgument == getTypeArgumentName())
-        )
-            is { Library: { Services.Length: > 0 } library }
-            ? [.. library.Services, .. library.ServiceConsumers]
-            : null;
+        );
+        if (api is not { Library: { Services.Length: > 0 } library })
+        {
+            return null;
+        }
+
+        return [.. library.Services, .. library.ServiceConsumers];
+    }
 
     private IReadOnlyCollection<string>? TraceExposedTypeNames(IOperation operation)
     {

@@ -124,13 +124,14 @@ internal sealed class ExecutionStrategyScopes
             .Select(d => (d as IParameterReferenceOperation)?.Parameter.ContainingSymbol)
             .Distinct(SymbolEqualityComparer.Default)
             .ToArray();
-        return
-            owners is [IMethodSymbol { MethodKind: MethodKind.Ordinary, IsOverride: false } method]
-            && !method.ContainingType.AllInterfaces.Any(i =>
-                i.DeclaringSyntaxReferences.IsEmpty && !i.GetMembers(method.Name).IsEmpty
-            )
-            ? method.Name
-            : null;
+        if (owners is not [IMethodSymbol { MethodKind: MethodKind.Ordinary, IsOverride: false } method])
+        {
+            return null;
+        }
+
+        var libraryInterfaces = method.ContainingType.AllInterfaces.Where(i => i.DeclaringSyntaxReferences.IsEmpty);
+        var mayBeCalledByLibrary = libraryInterfaces.Any(i => !i.GetMembers(method.Name).IsEmpty);
+        return mayBeCalledByLibrary ? null : method.Name;
     }
 
     /// <summary>Records the enclosing method as a wrapper if the call forwards its delegate, and returns its calls.</summary>

@@ -7,14 +7,24 @@ internal static class LostConnectionRetries
     /// Returns true if the <c>EnableRetryOnFailure</c> call retries only other errors. Returns false if its error list is
     /// unknown.
     /// </summary>
-    public static bool AreExcluded(IInvocationOperation enableRetryCall, Server server) =>
-        server.Driver?.UnretriedConnectionErrorNumber is { } number
-        && (
-            enableRetryCall.Arguments.FindArgument("errorNumbersToAdd")?.UnwrapConversionsAndAwaits()
-                is not { ConstantValue: not { HasValue: true, Value: null } } listed
-            || (
-                CollectionLiterals.GetElements(listed)?.ToList() is { } errors
-                && errors.All(e => e.GetConstantInt32() is { } error && error != number)
-            )
-        );
+    public static bool AreExcluded(IInvocationOperation enableRetryCall, Server server)
+    {
+        if (server.Driver?.UnretriedConnectionErrorNumber is not { } number)
+        {
+            return false;
+        }
+
+        var addedErrors = enableRetryCall.Arguments.FindArgument("errorNumbersToAdd")?.UnwrapConversionsAndAwaits();
+        if (addedErrors is null || addedErrors.ConstantValue is { HasValue: true, Value: null })
+        {
+            return true;
+        }
+
+        if (CollectionLiterals.GetElements(addedErrors)?.ToList() is not { } errors)
+        {
+            return false;
+        }
+
+        return errors.All(e => e.GetConstantInt32() is { } error && error != number);
+    }
 }

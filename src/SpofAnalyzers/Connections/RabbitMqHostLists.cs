@@ -13,19 +13,25 @@ internal sealed class RabbitMqHostLists
     private RabbitMqHostLists(FactContext context, CancellationToken cancellationToken) =>
         IsAnyUsed =
             CompilationIdentifiers.Get(context).Contains("EndpointResolverFactory", cancellationToken)
-            || context.Compilation.SyntaxTrees.Any(tree =>
-                ConnectMethodNames
-                    .SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
-                    .Any(call =>
-                        call.ArgumentList.Arguments.Count > 0
-                        && context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation connect
-                        && Array.Exists(HostListParameterNames, l => connect.Arguments.FindArgument(l) is not null)
-                    )
-            );
+            || context.Compilation.SyntaxTrees.Any(tree => ConnectsWithHostList(tree, context, cancellationToken));
 
     /// <summary>True if any connection receives a list of brokers or an endpoint resolver.</summary>
     public bool IsAnyUsed { get; }
 
     public static RabbitMqHostLists GetOrCreate(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new RabbitMqHostLists(c, cancellationToken));
+
+    private static bool ConnectsWithHostList(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
+    {
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
+        return ConnectMethodNames
+            .SelectMany(names.GetCalls)
+            .Where(call => call.ArgumentList.Arguments.Count > 0)
+            .Select(call => context.GetSemanticModel(tree).GetOperation(call, cancellationToken))
+            .OfType<IInvocationOperation>()
+            .Any(HasHostListArgument);
+    }
+
+    private static bool HasHostListArgument(IInvocationOperation call) =>
+        Array.Exists(HostListParameterNames, name => call.Arguments.FindArgument(name) is not null);
 }

@@ -86,12 +86,15 @@ internal static class RedisConnections
             .Where(c => c.Type?.Name == "ConnectionGroupMember")
             .Select(c => ValueFlow.ResolveAddress(c.Arguments[0].Value, context, cancellationToken))
             .ToList();
-        return members.Count > 0 && members.TrueForAll(m => m is { Source: AddressSource.Literal, Text: not null })
-            ? members[0] with
-            {
-                Text = string.Join(",", members.Select(m => m.Text)),
-            }
-            : AddressFact.CreateUnknown("each member of the group has its own address", call.Syntax.GetLocation());
+        if (members.Count == 0 || !members.TrueForAll(m => m is { Source: AddressSource.Literal, Text: not null }))
+        {
+            return AddressFact.CreateUnknown("each member of the group has its own address", call.Syntax.GetLocation());
+        }
+
+        return members[0] with
+        {
+            Text = string.Join(",", members.Select(m => m.Text)),
+        };
     }
 
     /// <summary>Resolves a <c>ConfigurationOptions</c> that is parsed from a string or has endpoints added to it.</summary>

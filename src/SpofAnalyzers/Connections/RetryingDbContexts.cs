@@ -12,27 +12,15 @@ internal sealed class RetryingDbContexts
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
-            foreach (
-                var call in names
-                    .GetCalls("EnableRetryOnFailure")
-                    .Concat(names.GetCalls("UseAzureSql"))
-                    .Concat(names.GetCalls("AddAzureSql"))
-            )
+            var calls = names
+                .GetCalls("EnableRetryOnFailure")
+                .Concat(names.GetCalls("UseAzureSql"))
+                .Concat(names.GetCalls("AddAzureSql"));
+            foreach (var call in calls)
             {
-                if (
-                    context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation
-                    && !DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-                    && FindProviderCall(operation, context.Options.Models) is { } registration
-                    && ConnectionNames.FindDbContextType(registration, context) is { } type
-                )
+                if (context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation)
                 {
-                    _retryLocations[type] = (
-                        _retryLocations.TryGetValue(type, out var known) ? known : ImmutableArray<Location>.Empty
-                    ).Add(call.GetLocation());
-                    if (!UnconditionalCode.AlwaysRuns(operation, context, cancellationToken))
-                    {
-                        _conditionallyRetryingTypes.Add(type);
-                    }
+                    AddRetryCall(operation, call.GetLocation(), context, cancellationToken);
                 }
             }
         }
@@ -86,5 +74,30 @@ internal sealed class RetryingDbContexts
         }
 
         return found.Count;
+    }
+
+    private void AddRetryCall(
+        IInvocationOperation call,
+        Location location,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(call) || FindProviderCall(call, context.Options.Models) is not { } registration)
+        {
+            return;
+        }
+
+        if (ConnectionNames.FindDbContextType(registration, context) is not { } type)
+        {
+            return;
+        }
+
+        var locations = _retryLocations.TryGetValue(type, out var known) ? known : ImmutableArray<Location>.Empty;
+        _retryLocations[type] = locations.Add(location);
+        if (!UnconditionalCode.AlwaysRuns(call, context, cancellationToken))
+        {
+            _conditionallyRetryingTypes.Add(type);
+        }
     }
 }

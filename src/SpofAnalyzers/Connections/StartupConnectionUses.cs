@@ -50,13 +50,23 @@ internal sealed class StartupConnectionUses
         FactContext context,
         SyntaxNode node,
         CancellationToken cancellationToken
-    ) =>
-        context.GetSemanticModel(node.SyntaxTree).GetOperation(node, cancellationToken) is IInvocationOperation call
-        && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
-        && !DevelopmentOnlyCode.IsDevelopmentOnly(call)
-        && !CallProtection.MayBeHandled(call, context, cancellationToken)
-            ? call
-            : null;
+    )
+    {
+        if (context.GetSemanticModel(node.SyntaxTree).GetOperation(node, cancellationToken) is not IInvocationOperation call)
+        {
+            return null;
+        }
+
+        if (
+            CodePhase.GetPhase(call, context, cancellationToken) != UsePhase.Startup
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
+        )
+        {
+            return null;
+        }
+
+        return CallProtection.MayBeHandled(call, context, cancellationToken) ? null : call;
+    }
 
     /// <summary>Returns the type of <c>db</c> in <c>db.Database.Migrate()</c>, or null.</summary>
     private static ITypeSymbol? GetDbContextType(IInvocationOperation migration)

@@ -119,15 +119,20 @@ internal sealed class UnboundClientAddressResolver(
     }
 
     /// <summary>Returns true if the file creates another object of the same library, which then holds the address.</summary>
-    private bool HasSeparateSettingsObject(ClientApi api, SyntaxNode currentNode) =>
-        context.Options.Models.ConnectingTypes.Any(t =>
-            t != api.Name
-            && Array.Exists(context.Options.Models.GetConstructorModels(t), a => a.Library == api.Library)
-            && SyntaxNameIndex
-                .Get(currentNode.SyntaxTree, cancellationToken)
-                .GetObjectCreations(t)
-                .Any(c => c != currentNode && (c.ArgumentList?.Arguments.Count > 0 || c.Initializer is not null))
-        );
+    private bool HasSeparateSettingsObject(ClientApi api, SyntaxNode currentNode)
+    {
+        var models = context.Options.Models;
+        return models
+            .ConnectingTypes.Where(IsOtherTypeOfLibrary)
+            .SelectMany(type => SyntaxNameIndex.Get(currentNode.SyntaxTree, cancellationToken).GetObjectCreations(type))
+            .Any(creation => creation != currentNode && HasArgumentsOrInitializer(creation));
+
+        bool IsOtherTypeOfLibrary(string type) =>
+            type != api.Name && Array.Exists(models.GetConstructorModels(type), a => a.Library == api.Library);
+
+        static bool HasArgumentsOrInitializer(BaseObjectCreationExpressionSyntax creation) =>
+            creation.ArgumentList?.Arguments.Count > 0 || creation.Initializer is not null;
+    }
 
     private AddressFact Resolve(ExpressionSyntax value) =>
         UnboundAddressResolver.Resolve(value, match, context, cancellationToken);

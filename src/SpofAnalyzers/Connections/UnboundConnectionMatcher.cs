@@ -70,14 +70,15 @@ internal sealed class UnboundConnectionMatcher(
             return true;
         }
 
-        return SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } type
-            && SyntaxNameIndex.GetSimpleName(type) is { } name
-            && models
-                .ConnectingMethods.SelectMany(models.GetMethodModels)
-                .Any(a =>
-                    a.ReceiverTypeNames.Contains(name)
-                    && match.IsLibraryReferenced(a.Library.Packages, a.Library.Namespaces, node)
-                );
+        if (SyntaxNameIndex.GetCreatedTypeSyntax(creation) is not { } type || SyntaxNameIndex.GetSimpleName(type) is not { } name)
+        {
+            return false;
+        }
+
+        return models
+            .ConnectingMethods.SelectMany(models.GetMethodModels)
+            .Where(api => api.ReceiverTypeNames.Contains(name))
+            .Any(api => match.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, node));
     }
 
     private bool? IsCallerFailedByOutage(ClientApi api)
@@ -194,37 +195,55 @@ internal sealed class UnboundConnectionMatcher(
             return _clientAddresses.ResolveFromCall(call, api);
         }
 
-        var first = UnboundNameMatcher.FindNamedOrFirstArgument(
-            call.ArgumentList,
-            api.TakesConnectionOrServiceName ? api.Address.Parameters[0] : "connectionString"
-        );
+        var parameterName = api.TakesConnectionOrServiceName ? api.Address.Parameters[0] : "connectionString";
+        var first = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, parameterName);
         if (first is null || !match.MayBeStringOrUri(first))
         {
-            return
-                api.Server == Server.Redis
-                && SyntacticAssignments.FindAssignedValue(call.ArgumentList, "Configuration") is { } configuration
-                ? Resolve(configuration)
-                : null;
+            return api.Server == Server.Redis ? ResolveRedisConfiguration(call) : null;
         }
 
         if (api.TakesConnectionOrServiceName)
         {
-            // Some keyed overloads take the service key before the connection name.
-            var second =
-                api.Name.StartsWith("AddKeyed", StringComparison.Ordinal)
-                && call.ArgumentList.Arguments is [_, { NameColon: null } given, ..]
-                && match.MayBeStringOrUri(given.Expression)
-                    ? ResolveConnectionName(given.Expression, api)
-                    : null;
-            return second ?? ResolveConnectionName(first, api);
+            return ResolveKeyedConnectionName(call, api) ?? ResolveConnectionName(first, api);
         }
 
-        var address =
-            first is InvocationExpressionSyntax { ArgumentList.Arguments: [var parsed, ..] } parse
-            && SyntaxNameIndex.GetSimpleName(parse) == "Parse"
-                ? Resolve(parsed.Expression)
-                : Resolve(first);
+        var address = Resolve(UnwrapParseCall(first));
         return CanBeConnectionString(address, api) ? address : null;
+    }
+
+    private AddressFact? ResolveRedisConfiguration(InvocationExpressionSyntax call)
+    {
+        var configuration = SyntacticAssignments.FindAssignedValue(call.ArgumentList, "Configuration");
+        return configuration is null ? null : Resolve(configuration);
+    }
+
+    private AddressFact? ResolveKeyedConnectionName(InvocationExpressionSyntax call, ClientApi api)
+    {
+        if (!api.Name.StartsWith("AddKeyed", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        // Some keyed overloads take the service key before the connection name.
+        if (call.ArgumentList.Arguments is not [_, { NameColon: null } second, ..] || !match.MayBeStringOrUri(second.Expression))
+        {
+            return null;
+        }
+
+        return ResolveConnectionName(second.Expression, api);
+    }
+
+    private static ExpressionSyntax UnwrapParseCall(ExpressionSyntax expression)
+    {
+        if (
+            expression is InvocationExpressionSyntax { ArgumentList.Arguments: [var parsed, ..] } call
+            && SyntaxNameIndex.GetSimpleName(call) == "Parse"
+        )
+        {
+            return parsed.Expression;
+        }
+
+        return expression;
     }
 
     /// <summary>Returns false for a constant that is a connection name, which selects a different overload.</summary>
@@ -234,12 +253,21 @@ internal sealed class UnboundConnectionMatcher(
         || text.IndexOf('=') >= 0
         || text.Contains("://");
 
-    private AddressFact? ResolveConnectionName(ExpressionSyntax name, ClientApi api) =>
-        match.GetOperation(name) is { } operation
-        && ValueFlow.GetText(operation, context, cancellationToken) is { Length: > 0 } text
-        && text.IndexOfAny(['=', ':', ' ']) < 0
-            ? ConnectionExtractor.CreateAddressFromName(api, text, name.GetLocation())
-            : null;
+    private AddressFact? ResolveConnectionName(ExpressionSyntax name, ClientApi api)
+    {
+        if (match.GetOperation(name) is not { } operation)
+        {
+            return null;
+        }
+
+        if (ValueFlow.GetText(operation, context, cancellationToken) is not { Length: > 0 } text)
+        {
+            return null;
+        }
+
+        var isPlainName = text.IndexOfAny(['=', ':', ' ']) < 0;
+        return isPlainName ? ConnectionExtractor.CreateAddressFromName(api, text, name.GetLocation()) : null;
+    }
 
     private AddressFact Resolve(ExpressionSyntax value) =>
         UnboundAddressResolver.Resolve(value, match, context, cancellationToken);

@@ -11,12 +11,18 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
     /// <summary>Returns the name of the class that contains the node if that class is unused; otherwise, null.</summary>
     public string? FindUnusedContainingClass(SyntaxNode node)
     {
-        if (
-            context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary
-            || !context.Compilation.ContainsSyntaxTree(node.SyntaxTree)
-            || node.FirstAncestorOrSelf<ClassDeclarationSyntax>() is not { } declaration
-            || context.GetSemanticModel(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is not { } type
-        )
+        var isLibrary = context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary;
+        if (isLibrary || !context.Compilation.ContainsSyntaxTree(node.SyntaxTree))
+        {
+            return null;
+        }
+
+        if (node.FirstAncestorOrSelf<ClassDeclarationSyntax>() is not { } declaration)
+        {
+            return null;
+        }
+
+        if (context.GetSemanticModel(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is not { } type)
         {
             return null;
         }
@@ -27,9 +33,19 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
         return isUnused ? type.Name : null;
     }
 
-    private static bool IsUndiscoverableByFrameworks(INamedTypeSymbol type) =>
-        type is { IsStatic: false, BaseType.SpecialType: SpecialType.System_Object, Interfaces.IsEmpty: true }
-        && !type.Name.EndsWith("Controller", StringComparison.Ordinal)
-        && type.GetAttributes().IsEmpty
-        && type.GetMembers().All(m => m.GetAttributes().IsEmpty && m is not IMethodSymbol { Name: "Main" or "<Main>$" });
+    private static bool IsUndiscoverableByFrameworks(INamedTypeSymbol type)
+    {
+        var isPlainClass = type is { IsStatic: false, BaseType.SpecialType: SpecialType.System_Object, Interfaces.IsEmpty: true };
+        if (!isPlainClass || type.Name.EndsWith("Controller", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        if (!type.GetAttributes().IsEmpty)
+        {
+            return false;
+        }
+
+        return type.GetMembers().All(m => m.GetAttributes().IsEmpty && m is not IMethodSymbol { Name: "Main" or "<Main>$" });
+    }
 }

@@ -86,9 +86,12 @@ internal static class EntryDependencyCollector
     private static DependencyCandidate ClassifyOutage(ProgramEntryPoint entry, Outage outage, OutageDetails details)
     {
         var (need, reason) = GetStrength(entry, outage);
-        return outage.MaxStrength <= need && outage.MaxStrength != CallDependencyStrength.Hard
-            ? new(outage.Dependency!, outage.Route, outage.MaxStrength, details)
-            : new(outage.Dependency!, outage.Route, need, details with { Reason = reason });
+        if (outage.MaxStrength <= need && outage.MaxStrength != CallDependencyStrength.Hard)
+        {
+            return new(outage.Dependency!, outage.Route, outage.MaxStrength, details);
+        }
+
+        return new(outage.Dependency!, outage.Route, need, details with { Reason = reason });
     }
 
     private static (CallDependencyStrength Strength, string? Reason) GetStrength(ProgramEntryPoint entry, Outage outage)

@@ -127,14 +127,25 @@ internal static class HandlerInvoker
         }
 
         var key = ServiceResolver.GetKey(parameter, scope.Graph);
-        var isService =
-            key is not null
-            || services.IsRegistered(type)
-            || parameter.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("FromServices"))
-            || (type.IsSource && type.IsInterface)
-            || (type.IsMissing && type.Name is ['I', >= 'A' and <= 'Z', ..])
-            || (type is { IsSystem: true, Arguments: [var element] } && services.IsRegistered(element));
+        var isService = key is not null || IsServiceParameter(parameter, type, services);
         return isService ? services.Resolve(type, scope with { IsFilter = false }, key) : Value.Unknown;
+    }
+
+    private static bool IsServiceParameter(IParameterSymbol parameter, ClosedType type, ServiceResolver services)
+    {
+        if (services.IsRegistered(type) || parameter.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("FromServices")))
+        {
+            return true;
+        }
+
+        var isSourceInterface = type.IsSource && type.IsInterface;
+        var isMissingInterface = type.IsMissing && type.Name is ['I', >= 'A' and <= 'Z', ..];
+        if (isSourceInterface || isMissingInterface)
+        {
+            return true;
+        }
+
+        return type is { IsSystem: true, Arguments: [var element] } && services.IsRegistered(element);
     }
 
     /// <summary>Models the serialization of a handler's result, which executes any deferred query that it contains.</summary>

@@ -90,18 +90,23 @@ internal static class MessageFactFinder
             .OfType<string>()
             .Distinct();
 
-    private static IEnumerable<MessageFact> FindConsumers(CallGraph graph) =>
-        from name in graph
+    private static IEnumerable<MessageFact> FindConsumers(CallGraph graph)
+    {
+        var baseTypeNames = graph
             .Dependencies.Models.EntryPoints.Where(model => model is { Kind: EntryPointKind.Consumer, BaseType: not null })
             .Select(model => MemberGroup.RemoveQualifier(model.BaseType!))
-            .Distinct()
-        from type in graph.Types.GetSubclassesOfLibraryType(name)
-        from contract in type.Supertypes
-        where contract.Name == name && contract.Arguments.Length == 1
-        let declaration = (TypeDeclarationSyntax)type.Symbol.GetSyntax()
-        select new MessageFact(
-            IsSent: false,
-            [contract.Arguments[0].Name],
-            declaration.BaseList?.Types.First() ?? (SyntaxNode)declaration
-        );
+            .Distinct();
+        return from name in baseTypeNames
+            from type in graph.Types.GetSubclassesOfLibraryType(name)
+            from contract in type.Supertypes
+            where contract.Name == name && contract.Arguments.Length == 1
+            select CreateConsumerFact(type, contract.Arguments[0]);
+    }
+
+    private static MessageFact CreateConsumerFact(ClosedType consumer, ClosedType message)
+    {
+        var declaration = (TypeDeclarationSyntax)consumer.Symbol.GetSyntax();
+        var syntax = declaration.BaseList?.Types.First() ?? (SyntaxNode)declaration;
+        return new MessageFact(IsSent: false, [message.Name], syntax);
+    }
 }

@@ -111,18 +111,9 @@ internal sealed class StartupEvaluator : IIntrinsic
             from type in graph.Types.SourceTypes
             where !type.IsInterface
             from method in type.Symbol.GetMembers().OfType<IMethodSymbol>()
-            where
-                method
-                    is {
-                        MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation,
-                        IsAbstract: false,
-                        Parameters.IsEmpty: false
-                    }
-            where method.Parameters.Any(parameter => HostBuilderTypeNames.Contains(parameter.Type.Name))
+            where IsConfigurationMethod(method)
             where main is null || IsCalledByFramework(method, type, hasHost, graph)
-            orderby method.Parameters.Any(parameter =>
-                parameter.Type.Name is "IServiceCollection" or "ContainerBuilder"
-            ) descending
+            orderby TakesServiceContainer(method) descending
             select new ClosedMethod(method, type);
         foreach (var module in modules.ToList())
         {
@@ -142,6 +133,13 @@ internal sealed class StartupEvaluator : IIntrinsic
             }
         }
     }
+
+    private static bool IsConfigurationMethod(IMethodSymbol method) =>
+        method is { MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation, IsAbstract: false }
+        && method.Parameters.Any(parameter => HostBuilderTypeNames.Contains(parameter.Type.Name));
+
+    private static bool TakesServiceContainer(IMethodSymbol method) =>
+        method.Parameters.Any(parameter => parameter.Type.Name is "IServiceCollection" or "ContainerBuilder");
 
     private static bool IsCalledByFramework(IMethodSymbol method, ClosedType type, bool hasHost, CallGraph graph)
     {

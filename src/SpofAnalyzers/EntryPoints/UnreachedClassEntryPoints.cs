@@ -39,16 +39,15 @@ internal static class UnreachedClassEntryPoints
                 mediator.Handlers.Concat(mediator.NotificationHandlers).Concat(mediator.Behaviors)
             )
             .ToList();
-        var candidates = graph.Types.SourceTypes.Where(type =>
-            type.IsConcrete
-            && !graph.ReachedTypes.Contains(type.Definition)
-            && (named.Contains(type.Definition) || IsDiscoverable(type, graph))
-            && !type.Supertypes.Any(supertype =>
-                !supertype.IsSource && (ExcludedBaseTypeNames.Contains(supertype.Name) || handlers.Exists(supertype.HasName))
-            )
-            && CanUseServices(type, graph)
-        );
-        return [.. candidates.ToList().Select(type => CreateEntryPoint(type, graph))];
+        var candidates = graph
+            .Types.SourceTypes.Where(type => type.IsConcrete && !graph.ReachedTypes.Contains(type.Definition))
+            .Where(type => named.Contains(type.Definition) || IsDiscoverable(type, graph))
+            .Where(type => !type.Supertypes.Any(IsExcludedSupertype) && CanUseServices(type, graph))
+            .ToList();
+        return [.. candidates.Select(type => CreateEntryPoint(type, graph))];
+
+        bool IsExcludedSupertype(ClosedType supertype) =>
+            !supertype.IsSource && (ExcludedBaseTypeNames.Contains(supertype.Name) || handlers.Exists(supertype.HasName));
     }
 
     private static bool IsFrameworkSetupCall(EvaluatedCall call) =>
@@ -62,14 +61,19 @@ internal static class UnreachedClassEntryPoints
     /// Returns true if a framework may discover the class by base type or attribute. Classes of referenced projects are excluded
     /// because a program may use only part of a library.
     /// </summary>
-    private static bool IsDiscoverable(ClosedType type, CallGraph graph) =>
-        SymbolEqualityComparer.Default.Equals(type.Symbol.ContainingAssembly, graph.Program.Compilations[0].Assembly)
-        && (
-            type.Supertypes.Any(supertype => !supertype.IsSource && !supertype.IsSystem)
-            || RazorViewRenderer.IsView(type)
-            || type.GetAttributes()
-                .Any(attribute => graph.Types.Close(attribute.AttributeClass, null) is { IsSource: false, IsSystem: false })
-        );
+    private static bool IsDiscoverable(ClosedType type, CallGraph graph)
+    {
+        if (!SymbolEqualityComparer.Default.Equals(type.Symbol.ContainingAssembly, graph.Program.Compilations[0].Assembly))
+        {
+            return false;
+        }
+
+        var hasLibrarySupertype = type.Supertypes.Any(supertype => !supertype.IsSource && !supertype.IsSystem);
+        return hasLibrarySupertype || RazorViewRenderer.IsView(type) || type.GetAttributes().Any(IsLibraryAttribute);
+
+        bool IsLibraryAttribute(AttributeData attribute) =>
+            graph.Types.Close(attribute.AttributeClass, bindings: null) is { IsSource: false, IsSystem: false };
+    }
 
     /// <summary>Returns false if the class cannot obtain a client, which avoids binding classes such as mappings.</summary>
     private static bool CanUseServices(ClosedType type, CallGraph graph) =>

@@ -104,10 +104,11 @@ internal sealed class CallDispatcher(CallGraph graph)
     private Value InferReceiver(Value receiver, EvaluatedCall call, CallScope scope)
     {
         // A member that reflection assigns, such as an injected property, appears to be null.
-        receiver =
-            receiver == Value.Unassigned || (call.Receiver == Value.Null && call.ReceiverType?.Name != nameof(Nullable))
-                ? Value.Unknown
-                : receiver;
+        var appearsNull = call.Receiver == Value.Null && call.ReceiverType?.Name != nameof(Nullable);
+        if (receiver == Value.Unassigned || appearsNull)
+        {
+            receiver = Value.Unknown;
+        }
         if (call.ReceiverType is not { IsScalar: false, IsParameter: false } type)
         {
             return receiver;
@@ -240,8 +241,9 @@ internal sealed class CallDispatcher(CallGraph graph)
         if (call.Method is { } method)
         {
             // A generated class, such as that of Refit, inherits the default methods of its interface.
+            var inheritsDefaultMethod = type.IsInterface && !method.IsAbstract;
             var target =
-                call.IsVirtual && !(type.IsInterface && !method.IsAbstract)
+                call.IsVirtual && !inheritsDefaultMethod
                     ? graph.Members.FindTarget(type, method, call.DeclaringType)
                     : graph.Members.FindOwner(type, method);
             return target is null ? [] : [target];
@@ -380,20 +382,24 @@ internal sealed class CallDispatcher(CallGraph graph)
         Value FindArgument(IParameterSymbol parameter)
         {
             // An override can rename a parameter. Only the argument of an unbound call can have a name and a wrong position.
-            var argument = call.Arguments.FirstOrDefault(candidate =>
-                candidate.Name == parameter.Name && call.Method?.MethodKind != MethodKind.DelegateInvoke
-            ) ?? call.Arguments.FirstOrDefault(candidate => candidate.Position == parameter.Ordinal - offset);
+            var canMatchByName = call.Method?.MethodKind != MethodKind.DelegateInvoke;
+            var argument = call.Arguments.FirstOrDefault(candidate => canMatchByName && candidate.Name == parameter.Name);
+            argument ??= call.Arguments.FirstOrDefault(candidate => candidate.Position == parameter.Ordinal - offset);
             if (argument is not null)
             {
                 return argument.Value;
             }
 
             var declared = call.Method?.Parameters.ElementAtOrDefault(parameter.Ordinal);
-            return
-                declared is { HasExplicitDefaultValue: true }
-                && (declared.ExplicitDefaultValue is not null || !declared.Type.IsValueType)
-                ? ValueOperators.CreateConstant(declared.ExplicitDefaultValue, declared.Type)
-                : Value.Unknown;
+            if (declared is not { HasExplicitDefaultValue: true })
+            {
+                return Value.Unknown;
+            }
+
+            var isDefaultOfValueType = declared.ExplicitDefaultValue is null && declared.Type.IsValueType;
+            return isDefaultOfValueType
+                ? Value.Unknown
+                : ValueOperators.CreateConstant(declared.ExplicitDefaultValue, declared.Type);
         }
     }
 }

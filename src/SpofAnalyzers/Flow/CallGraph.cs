@@ -217,11 +217,16 @@ internal sealed class CallGraph
         /// Returns the recursion depth of a call to the body. A pipeline of closures does not count as recursion: each step calls
         /// a shorter chain than it received, so the calls terminate.
         /// </summary>
-        public int CountRecursion(CallingContext context) =>
-            Activations.Count > 0
-            && context.GetClosureDepth() is var depth
-            && Activations.All(outer => outer.GetClosureDepth() > depth)
-                ? 0
-                : Activations.Count;
+        public int CountRecursion(CallingContext context)
+        {
+            if (Activations.Count == 0)
+            {
+                return 0;
+            }
+
+            var depth = context.GetClosureDepth();
+            var isPipelineStep = Activations.All(outer => outer.GetClosureDepth() > depth);
+            return isPipelineStep ? 0 : Activations.Count;
+        }
     }
 }

@@ -45,53 +45,80 @@ internal static class CustomHealthEndpoints
             var isNamedHealth =
                 name.IndexOf("Health", StringComparison.Ordinal) > 0
                 && !name.StartsWith("MapHealthChecksUI", StringComparison.Ordinal);
-            var mapsHealthEndpoint = names
-                .GetCalls(name)
-                .Any(c =>
-                    (isListed || isNamedHealth || (mayContainHealthPath && HasHealthPath(c, context, cancellationToken)))
-                    && context.GetSemanticModel(tree).GetOperation(c, cancellationToken) is IInvocationOperation call
-                    && (isListed || !isNamedHealth || !IsDeclaredInThisProject(call.TargetMethod, context))
-                    && !HealthMappings.IsDevelopmentOnly(call, context, cancellationToken)
-                );
-            if (mapsHealthEndpoint)
+            foreach (var call in names.GetCalls(name))
             {
-                return true;
+                var mayMapHealthEndpoint =
+                    isListed || isNamedHealth || (mayContainHealthPath && HasHealthPath(call, context, cancellationToken));
+                if (!mayMapHealthEndpoint)
+                {
+                    continue;
+                }
+
+                if (context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is not IInvocationOperation operation)
+                {
+                    continue;
+                }
+
+                if (!isListed && isNamedHealth && IsDeclaredInThisProject(operation.TargetMethod, context))
+                {
+                    continue;
+                }
+
+                if (!HealthMappings.IsDevelopmentOnly(operation, context, cancellationToken))
+                {
+                    return true;
+                }
             }
         }
 
-        return tree.GetRoot(cancellationToken)
-            .DescendantNodes(n => n is not (BlockSyntax or ExpressionSyntax))
-            .Any(n =>
-                n switch
-                {
-                    TypeDeclarationSyntax type => IsHealthEndpointTypeName(type.Identifier.ValueText)
-                        && !HealthMappings.MethodNames.SelectMany(names.GetCalls).Any(c => type.Span.Contains(c.Span)),
-                    AttributeSyntax { ArgumentList.Arguments: var arguments } attribute => mayContainHealthPath
-                        && RouteAttributes.Contains(SyntaxNameIndex.GetSimpleName(attribute.Name))
-                        && arguments.Any(a => IsHealthPathLiteral(a.Expression)),
-                    _ => false,
-                }
-            );
+        var declarations = tree.GetRoot(cancellationToken).DescendantNodes(n => n is not (BlockSyntax or ExpressionSyntax));
+        return declarations.Any(node =>
+            IsCustomEndpointType(node, names) || (mayContainHealthPath && IsHealthRouteAttribute(node))
+        );
     }
+
+    private static bool IsCustomEndpointType(SyntaxNode node, SyntaxNameIndex names)
+    {
+        if (node is not TypeDeclarationSyntax type || !IsHealthEndpointTypeName(type.Identifier.ValueText))
+        {
+            return false;
+        }
+
+        var standardMappings = HealthMappings.MethodNames.SelectMany(names.GetCalls);
+        return !standardMappings.Any(call => type.Span.Contains(call.Span));
+    }
+
+    private static bool IsHealthRouteAttribute(SyntaxNode node) =>
+        node is AttributeSyntax { ArgumentList.Arguments: var arguments } attribute
+        && RouteAttributes.Contains(SyntaxNameIndex.GetSimpleName(attribute.Name))
+        && arguments.Any(a => IsHealthPathLiteral(a.Expression));
 
     /// <summary>Returns true for names such as <c>HealthController</c>, <c>PingEndpoint</c> or <c>HealthCheckMiddleware</c>.</summary>
     private static bool IsHealthEndpointTypeName(string name) =>
         HealthTypeWords.Any(s => name.IndexOf(s, StringComparison.Ordinal) >= 0)
         && EndpointTypeSuffixes.Any(k => name.EndsWith(k, StringComparison.Ordinal));
 
-    private static bool HasHealthPath(
-        InvocationExpressionSyntax call,
-        FactContext context,
-        CancellationToken cancellationToken
-    ) =>
-        call.ArgumentList.DescendantTokens()
-            .Any(t => t.IsKind(SyntaxKind.StringLiteralToken) && HealthPath.IsHealthCheckPath(t.ValueText))
-        || call.ArgumentList.Arguments.Any(a =>
-            a.Expression is IdentifierNameSyntax or MemberAccessExpressionSyntax
-            && context.GetSemanticModel(call.SyntaxTree).GetConstantValue(a.Expression, cancellationToken)
-                is { HasValue: true, Value: string path }
-            && HealthPath.IsHealthCheckPath(path)
-        );
+    private static bool HasHealthPath(InvocationExpressionSyntax call, FactContext context, CancellationToken cancellationToken)
+    {
+        var literals = call.ArgumentList.DescendantTokens().Where(t => t.IsKind(SyntaxKind.StringLiteralToken));
+        if (literals.Any(literal => HealthPath.IsHealthCheckPath(literal.ValueText)))
+        {
+            return true;
+        }
+
+        return call.ArgumentList.Arguments.Any(a => IsHealthPathConstant(a.Expression));
+
+        bool IsHealthPathConstant(ExpressionSyntax expression)
+        {
+            if (expression is not (IdentifierNameSyntax or MemberAccessExpressionSyntax))
+            {
+                return false;
+            }
+
+            var constant = context.GetSemanticModel(call.SyntaxTree).GetConstantValue(expression, cancellationToken);
+            return constant is { HasValue: true, Value: string path } && HealthPath.IsHealthCheckPath(path);
+        }
+    }
 
     private static bool IsHealthPathLiteral(ExpressionSyntax argument) =>
         argument is LiteralExpressionSyntax literal && HealthPath.IsHealthCheckPath(literal.Token.ValueText);

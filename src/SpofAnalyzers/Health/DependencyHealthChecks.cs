@@ -60,15 +60,23 @@ internal static class DependencyHealthChecks
     private static bool IsFailingDependencyCheck(IInvocationOperation call)
     {
         var method = call.TargetMethod;
-        return method.IsExtensionOn("IHealthChecksBuilder")
-            && (
-                method.Name == "AddDbContextCheck"
-                || (
-                    method.ContainingAssembly.Name.StartsWith("HealthChecks.", StringComparison.Ordinal)
-                    && !LocalHealthCheckMethods.Contains(method.Name)
-                )
-            )
-            && !MayBeDegraded(call.Arguments.FindArgument("failureStatus"));
+        if (!method.IsExtensionOn("IHealthChecksBuilder") || !ChecksDependency(method))
+        {
+            return false;
+        }
+
+        return !MayBeDegraded(call.Arguments.FindArgument("failureStatus"));
+    }
+
+    private static bool ChecksDependency(IMethodSymbol method)
+    {
+        if (method.Name == "AddDbContextCheck")
+        {
+            return true;
+        }
+
+        var isInHealthChecksPackage = method.ContainingAssembly.Name.StartsWith("HealthChecks.", StringComparison.Ordinal);
+        return isInHealthChecksPackage && !LocalHealthCheckMethods.Contains(method.Name);
     }
 
     /// <summary>Returns true unless the failure status is omitted, null or <c>Unhealthy</c>.</summary>

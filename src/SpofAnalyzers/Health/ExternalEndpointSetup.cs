@@ -108,11 +108,20 @@ internal static class ExternalEndpointSetup
             _ => false,
         };
 
-    private static bool IsExternalSetupMethod(IMethodSymbol method, FactContext context) =>
-        method
-            .Parameters.Append(method.GetReceiverParameter())
-            .Any(p => p is not null && ApplicationTypeNames.Contains(p.Type.Name))
-        && method.ContainingAssembly is { } assembly
-        && !SymbolEqualityComparer.Default.Equals(assembly, context.Compilation.Assembly)
-        && !KnownLibraryPrefixes.Any(k => assembly.Name.StartsWith(k, StringComparison.Ordinal));
+    private static bool IsExternalSetupMethod(IMethodSymbol method, FactContext context)
+    {
+        var parameters = method.Parameters.Append(method.GetReceiverParameter());
+        if (!parameters.Any(p => p is not null && ApplicationTypeNames.Contains(p.Type.Name)))
+        {
+            return false;
+        }
+
+        var assembly = method.ContainingAssembly;
+        if (assembly is null || SymbolEqualityComparer.Default.Equals(assembly, context.Compilation.Assembly))
+        {
+            return false;
+        }
+
+        return !KnownLibraryPrefixes.Any(prefix => assembly.Name.StartsWith(prefix, StringComparison.Ordinal));
+    }
 }

@@ -235,12 +235,18 @@ internal sealed class LibraryModels
     private static Dictionary<string, ClientApi[]> IndexByName(IEnumerable<ClientApi> apis) =>
         apis.GroupBy(api => api.Name, StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
 
-    private static Dictionary<string, ClientApi> IndexEnrichMethods(ClientApi[] clients) =>
-        clients
-            .Where(api => api.TakesConnectionOrServiceName && api.Name.StartsWith("Add", StringComparison.Ordinal))
-            .Where(api => api.Name.EndsWith("DbContext", StringComparison.Ordinal))
+    private static Dictionary<string, ClientApi> IndexEnrichMethods(ClientApi[] clients)
+    {
+        return clients
+            .Where(AddsDbContextByName)
             .GroupBy(api => "Enrich" + api.Name.Substring("Add".Length), StringComparer.Ordinal)
             .ToDictionary(g => g.Key, g => g.First(), StringComparer.Ordinal);
+
+        static bool AddsDbContextByName(ClientApi api) =>
+            api.TakesConnectionOrServiceName
+            && api.Name.StartsWith("Add", StringComparison.Ordinal)
+            && api.Name.EndsWith("DbContext", StringComparison.Ordinal);
+    }
 
     private static Dictionary<string, TValue> IndexByMethod<TModel, TValue>(
         IEnumerable<TModel> models,

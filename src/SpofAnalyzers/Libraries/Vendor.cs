@@ -42,15 +42,19 @@ internal sealed record Vendor(string Name, string Host, params string[] ClientTy
     public string? OtherHostClientType { get; init; }
 
     /// <summary>Returns true for a client method that makes a network call: it is asynchronous or has an <c>Async</c> variant.</summary>
-    public bool IsRemoteCall(IMethodSymbol method, Library library) =>
-        method.ContainingType is { } type
-        && type.IsInNamespace(library.Namespaces[0])
-        && IsClientType(type.Name)
-        && (
+    public bool IsRemoteCall(IMethodSymbol method, Library library)
+    {
+        var type = method.ContainingType;
+        if (type is null || !type.IsInNamespace(library.Namespaces[0]) || !IsClientType(type.Name))
+        {
+            return false;
+        }
+
+        var isAsynchronous =
             method.Name.EndsWith("Async", StringComparison.Ordinal)
-            || method.ReturnType.Name is "Task" or "ValueTask" or "IAsyncEnumerable"
-            || !type.GetMembers(method.Name + "Async").IsEmpty
-        );
+            || method.ReturnType.Name is "Task" or "ValueTask" or "IAsyncEnumerable";
+        return isAsynchronous || !type.GetMembers(method.Name + "Async").IsEmpty;
+    }
 
     public bool IsClientType(string type) =>
         Array.Exists(ClientTypeSuffixes, end => type.EndsWith(end, StringComparison.Ordinal));

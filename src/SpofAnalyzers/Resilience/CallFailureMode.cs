@@ -24,12 +24,22 @@ internal sealed class CallFailureMode
     public string FirstExceptionName => Exceptions[0].Substring(Exceptions[0].LastIndexOf('.') + 1);
 
     /// <summary>Returns the exceptions of a Refit interface method, based on the referenced version and the Refit settings.</summary>
-    public static CallFailureMode GetForRefit(FactContext context, CancellationToken cancellationToken) =>
-        context.GetTypeByMetadataName(RefitWrapped.Exceptions[0]) is { } wrapper
-        && context.GetMajorVersion(wrapper.ContainingAssembly) >= FirstRefitVersionThatWrapsExceptions
-        && !CompilationIdentifiers.Get(context).Contains("TransportExceptionFactory", cancellationToken)
-            ? RefitWrapped
-            : HttpClientErrors;
+    public static CallFailureMode GetForRefit(FactContext context, CancellationToken cancellationToken)
+    {
+        if (context.GetTypeByMetadataName(RefitWrapped.Exceptions[0]) is not { } wrapper)
+        {
+            return HttpClientErrors;
+        }
+
+        var wrapsByDefault = context.GetMajorVersion(wrapper.ContainingAssembly) >= FirstRefitVersionThatWrapsExceptions;
+        if (!wrapsByDefault)
+        {
+            return HttpClientErrors;
+        }
+
+        var hasCustomFactory = CompilationIdentifiers.Get(context).Contains("TransportExceptionFactory", cancellationToken);
+        return hasCustomFactory ? HttpClientErrors : RefitWrapped;
+    }
 
     /// <summary>Returns the failure of a call that needs a server. The library that declares the method selects the exceptions.</summary>
     public static CallFailureMode GetForServerCall(IOperation call, FactContext context)

@@ -234,22 +234,33 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
 
         if (SourceOperations.Get(context).GetMethodBody(method, cancellationToken) is not { } body)
         {
-            // An abstraction that is declared in source can have any implementation, and FusionCache can return stale values.
-            var mayAddResilience =
-                !type.DeclaringSyntaxReferences.IsEmpty
-                || type.IsInNamespace("ZiggyCreatures")
-                || context.Options.ResilienceMethods.Contains(method.Name)
-                || (
-                    (ResilienceNames.SuggestsResilience(method.Name) || ResilienceNames.SuggestsResilience(type.Name))
-                    && !IsUnrelatedFrameworkType(type)
-                );
-            return mayAddResilience ? ResilienceCombination.CreateUnknown(executor.Syntax.GetLocation()) : null;
+            return MayAddResilienceWithoutBody(method, context)
+                ? ResilienceCombination.CreateUnknown(executor.Syntax.GetLocation())
+                : null;
         }
 
         return walk.Follow(
             () => ReadWrapper(body, failure, context, walk, cancellationToken),
             ResilienceCombination.CreateUnknown(executor.Syntax.GetLocation())
         );
+    }
+
+    private static bool MayAddResilienceWithoutBody(IMethodSymbol method, FactContext context)
+    {
+        // An abstraction that is declared in source can have any implementation, and FusionCache can return stale values.
+        var type = method.ContainingType;
+        if (!type.DeclaringSyntaxReferences.IsEmpty || type.IsInNamespace("ZiggyCreatures"))
+        {
+            return true;
+        }
+
+        if (context.Options.ResilienceMethods.Contains(method.Name))
+        {
+            return true;
+        }
+
+        var hasResilienceName = ResilienceNames.SuggestsResilience(method.Name) || ResilienceNames.SuggestsResilience(type.Name);
+        return hasResilienceName && !IsUnrelatedFrameworkType(type);
     }
 
     /// <summary>Returns true for framework types, such as routing and authorization, where "policy" and "fallback" mean other things.</summary>

@@ -140,12 +140,7 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
         var result = standard with
         {
             RetryRatio = RetryBudgets.GetRatioFromSetupCode(options) ?? standard.RetryRatio,
-            SkipsUnsafeMethods =
-                standard.SkipsUnsafeMethods
-                || options
-                    .Descendants()
-                    .OfType<IInvocationOperation>()
-                    .Any(i => i.TargetMethod.Name == "DisableForUnsafeHttpMethods"),
+            SkipsUnsafeMethods = standard.SkipsUnsafeMethods || DisablesRetryForUnsafeMethods(options),
         };
         foreach (var retries in options.FindPropertyAssignments("MaxRetryAttempts"))
         {
@@ -155,32 +150,37 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
         var total = standard.TotalTimeoutSeconds;
         foreach (var timeout in options.FindPropertyAssignments("Timeout"))
         {
-            switch (timeout.Target)
+            if (timeout.Target is not IPropertyReferenceOperation { Instance: IPropertyReferenceOperation strategy })
             {
-                case IPropertyReferenceOperation
-                {
-                    Instance: IPropertyReferenceOperation { Property.Name: "AttemptTimeout" or "Timeout" }
-                }:
+                continue;
+            }
+
+            switch (strategy.Property.Name)
+            {
+                case "AttemptTimeout" or "Timeout":
                     result = result with { TimeoutSeconds = timeout.Value.GetConstantSeconds() };
                     break;
-                case IPropertyReferenceOperation
-                {
-                    Instance: IPropertyReferenceOperation { Property.Name: "TotalRequestTimeout" }
-                }:
+                case "TotalRequestTimeout":
                     total = timeout.Value.GetConstantSeconds();
                     break;
             }
         }
 
         // The total time of a hedging handler is unknown, because the options can also change the hedging delay.
+        var timeOfAllAttempts = (result.Retries + 1) * result.TimeoutSeconds;
+        if (result.HasHedging == true || total is null || timeOfAllAttempts is null)
+        {
+            return result with { TotalTimeoutSeconds = null };
+        }
+
         return result with
         {
-            TotalTimeoutSeconds =
-                result.HasHedging != true && total is { } limit && (result.Retries + 1) * result.TimeoutSeconds is { } repeated
-                    ? Math.Min(limit, repeated)
-                    : null,
+            TotalTimeoutSeconds = Math.Min(total.Value, timeOfAllAttempts.Value),
         };
     }
+
+    private static bool DisablesRetryForUnsafeMethods(IOperation options) =>
+        options.Descendants().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name == "DisableForUnsafeHttpMethods");
 
     private static ResilienceFact? ReadPollyExtensionCall(
         IInvocationOperation member,

@@ -37,12 +37,22 @@ internal static class CustomDeadlines
     private static bool MayExistIn(SyntaxTree tree, CancellationToken cancellationToken)
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        return Array.Exists(DeadlineMethodNames, c => names.GetCalls(c).Count > 0)
-            || names.GetObjectCreations("CancellationTokenSource").Any(c => c.ArgumentList?.Arguments.Count > 0)
-            || names.GetAssignments("CommandTimeout").Count > 0
-            || FileWordFilter.Get(tree, cancellationToken).MayMention("commandTimeout")
-            || names
-                .GetCalls("WaitAsync")
-                .Any(c => c.Expression is MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax });
+        if (Array.Exists(DeadlineMethodNames, name => names.GetCalls(name).Count > 0))
+        {
+            return true;
+        }
+
+        if (names.GetObjectCreations("CancellationTokenSource").Any(c => c.ArgumentList?.Arguments.Count > 0))
+        {
+            return true;
+        }
+
+        var maySetCommandTimeout =
+            names.GetAssignments("CommandTimeout").Count > 0
+            || FileWordFilter.Get(tree, cancellationToken).MayMention("commandTimeout");
+        return maySetCommandTimeout || names.GetCalls("WaitAsync").Any(IsChainedToCall);
+
+        static bool IsChainedToCall(InvocationExpressionSyntax call) =>
+            call.Expression is MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax };
     }
 }

@@ -63,14 +63,20 @@ internal static class DequeuedWork
                 );
     }
 
-    private static bool IsDequeueCall(IOperation operation) =>
-        operation is IInvocationOperation { TargetMethod: var method } call
-        && (
-            MethodNameVerbs.IsReceiveMethod(method.Name)
-            || (
-                call.GetReceiver()?.Type is { } type
-                && ContainerOperations.IsContainerOrChannelEnd(type)
-                && ContainerOperations.ClassifyMethod(method.Name) == ContainerOperation.Remove
-            )
-        );
+    private static bool IsDequeueCall(IOperation operation)
+    {
+        if (operation is not IInvocationOperation { TargetMethod: var method } call)
+        {
+            return false;
+        }
+
+        if (MethodNameVerbs.IsReceiveMethod(method.Name))
+        {
+            return true;
+        }
+
+        return call.GetReceiver()?.Type is { } type
+            && ContainerOperations.IsContainerOrChannelEnd(type)
+            && ContainerOperations.ClassifyMethod(method.Name) == ContainerOperation.Remove;
+    }
 }

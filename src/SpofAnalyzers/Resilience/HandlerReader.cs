@@ -28,9 +28,12 @@ internal static class HandlerReader
 
         var isPlain = handler.IsInNamespace("System") || handler.IsInNamespace("Microsoft") || IsInSource(handler);
         var isUnnamed = context.IsType(handler, DelegatingHandler) || handler.Name == "HttpMessageHandler";
-        return isPlain && !isUnnamed && !ResilienceNames.SuggestsResilience(handler.Name)
-            ? ResilienceFact.None
-            : ResilienceCombination.CreateUnknown(use);
+        if (!isPlain || isUnnamed || ResilienceNames.SuggestsResilience(handler.Name))
+        {
+            return ResilienceCombination.CreateUnknown(use);
+        }
+
+        return ResilienceFact.None;
     }
 
     /// <summary>Reads the expression that creates a handler, inner handlers included.</summary>
@@ -38,10 +41,15 @@ internal static class HandlerReader
         ReadAlternatives([value], value, context, new FlowWalk(), cancellationToken);
 
     /// <summary>Reads the handlers that a delegate returns.</summary>
-    public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken) =>
-        SourceOperations.Get(context).GetDelegateBody(function, cancellationToken) is { } body
-            ? ReadAlternatives(SourceOperations.GetReturnedValues(body), function, context, new FlowWalk(), cancellationToken)
-            : ResilienceCombination.CreateUnknown(function.Syntax.GetLocation());
+    public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken)
+    {
+        if (SourceOperations.Get(context).GetDelegateBody(function, cancellationToken) is not { } body)
+        {
+            return ResilienceCombination.CreateUnknown(function.Syntax.GetLocation());
+        }
+
+        return ReadAlternatives(SourceOperations.GetReturnedValues(body), function, context, new FlowWalk(), cancellationToken);
+    }
 
     private static ResilienceFact ReadAlternatives(
         IEnumerable<IOperation> values,

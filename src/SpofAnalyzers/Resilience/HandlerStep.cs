@@ -37,25 +37,34 @@ internal sealed record HandlerStep(
     /// </summary>
     public bool AlwaysWraps(HandlerStep inner)
     {
-        if (
-            ReturningCalls.Length > inner.ReturningCalls.Length
-            || !ReturningCalls.Zip(inner.ReturningCalls, (a, b) => a.Syntax == b.Syntax).All(same => same)
-        )
+        if (ReturningCalls.Length > inner.ReturningCalls.Length)
         {
             return false;
         }
 
-        return ReturningCalls.Length == inner.ReturningCalls.Length
-            ? GetContainingMemberSyntax(SetupCall.Syntax) == GetContainingMemberSyntax(inner.SetupCall.Syntax)
+        var sharesReturningCalls = ReturningCalls.Zip(inner.ReturningCalls, (a, b) => a.Syntax == b.Syntax).All(same => same);
+        if (!sharesReturningCalls)
+        {
+            return false;
+        }
+
+        if (ReturningCalls.Length == inner.ReturningCalls.Length)
+        {
+            return GetContainingMemberSyntax(SetupCall.Syntax) == GetContainingMemberSyntax(inner.SetupCall.Syntax)
                 && !BranchAnalysis.AreMutuallyExclusive(SetupCall.Syntax, inner.SetupCall.Syntax)
-                && !BranchAnalysis.AreMutuallyExclusive(Call.Syntax, inner.Call.Syntax)
-            : !BranchAnalysis.IsConditional(SetupCall.Syntax)
-                && !BranchAnalysis.IsConditional(Call.Syntax)
-                && inner
-                    .ReturningCalls[ReturningCalls.Length]
-                    .TargetMethod.DeclaringSyntaxReferences.Any(d =>
-                        d.SyntaxTree == SetupCall.Syntax.SyntaxTree && d.Span.Contains(SetupCall.Syntax.Span)
-                    );
+                && !BranchAnalysis.AreMutuallyExclusive(Call.Syntax, inner.Call.Syntax);
+        }
+
+        if (BranchAnalysis.IsConditional(SetupCall.Syntax) || BranchAnalysis.IsConditional(Call.Syntax))
+        {
+            return false;
+        }
+
+        var returningMethod = inner.ReturningCalls[ReturningCalls.Length].TargetMethod;
+        var setup = SetupCall.Syntax;
+        return returningMethod.DeclaringSyntaxReferences.Any(d =>
+            d.SyntaxTree == setup.SyntaxTree && d.Span.Contains(setup.Span)
+        );
     }
 
     private static SyntaxNode? GetContainingMemberSyntax(SyntaxNode node) =>

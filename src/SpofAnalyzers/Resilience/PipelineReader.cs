@@ -49,19 +49,23 @@ internal static class PipelineReader
         CancellationToken cancellationToken
     )
     {
-        var sum =
-            SourceOperations.Get(context).GetInitializer(local.Local, cancellationToken) is { } initializer
-            && initializer.UnwrapConversionsAndAwaits() is not IObjectCreationOperation
-                ? walk.Follow(
-                    () => ReadBuilder(initializer, context, walk, cancellationToken),
-                    ResilienceCombination.CreateUnknown(initializer.Syntax.GetLocation())
-                )
-                : ResilienceFact.None;
+        var sum = ResilienceFact.None;
+        var initializer = SourceOperations.Get(context).GetInitializer(local.Local, cancellationToken);
+        if (initializer is not null && initializer.UnwrapConversionsAndAwaits() is not IObjectCreationOperation)
+        {
+            var unknown = ResilienceCombination.CreateUnknown(initializer.Syntax.GetLocation());
+            sum = walk.Follow(() => ReadBuilder(initializer, context, walk, cancellationToken), unknown);
+        }
+
         foreach (var link in GetCallsInExecutionOrder(local.GetRootOperation().Descendants()))
         {
+            if (!IsBuilder(link.GetReceiver()?.Type))
+            {
+                continue;
+            }
+
             if (
-                IsBuilder(link.GetReceiver()?.Type)
-                && GetChainRoot(link) is ILocalReferenceOperation head
+                GetChainRoot(link) is ILocalReferenceOperation head
                 && SymbolEqualityComparer.Default.Equals(head.Local, local.Local)
             )
             {

@@ -18,10 +18,15 @@ internal static class PolicyReader
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
-    ) =>
-        SourceOperations.Get(context).GetDelegateBody(function, cancellationToken) is { } body
-            ? ReadAlternatives(SourceOperations.GetReturnedValues(body), function, context, walk, cancellationToken)
-            : Read(function, context, walk, cancellationToken);
+    )
+    {
+        if (SourceOperations.Get(context).GetDelegateBody(function, cancellationToken) is not { } body)
+        {
+            return Read(function, context, walk, cancellationToken);
+        }
+
+        return ReadAlternatives(SourceOperations.GetReturnedValues(body), function, context, walk, cancellationToken);
+    }
 
     /// <summary>Reads a policy as a step of a walk that has already started.</summary>
     public static ResilienceFact Read(

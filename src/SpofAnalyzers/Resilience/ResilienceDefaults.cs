@@ -173,17 +173,26 @@ internal static class ResilienceDefaults
         SemanticModel model,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        SyntaxNameIndex.GetSimpleName(call) is { } name
-        && (
-            IsConfigureDefaultsCall(call)
-            || ResilienceNames.IsServiceDefaults(name)
-            || (
-                ResilienceNames.SuggestsResilience(name)
-                && UnboundCalls.GetReceiverTypeOfUnknownCall(call, model, cancellationToken) is { } receiver
-                && Array.Exists(SetupTypeNames, t => context.IsOrInherits(receiver, t))
-            )
-        );
+    )
+    {
+        if (SyntaxNameIndex.GetSimpleName(call) is not { } name)
+        {
+            return false;
+        }
+
+        if (IsConfigureDefaultsCall(call) || ResilienceNames.IsServiceDefaults(name))
+        {
+            return true;
+        }
+
+        if (!ResilienceNames.SuggestsResilience(name))
+        {
+            return false;
+        }
+
+        var receiver = UnboundCalls.GetReceiverTypeOfUnknownCall(call, model, cancellationToken);
+        return receiver is not null && Array.Exists(SetupTypeNames, t => context.IsOrInherits(receiver, t));
+    }
 
     /// <summary>
     /// Returns true for Microsoft and Polly assemblies. Their setup methods, such as <c>AddResiliencePipeline</c>, do not affect clients.

@@ -67,11 +67,19 @@ internal static class RetryBudgets
         string key,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        ValueFlow.GetSection(section, context, cancellationToken) is { } name
-        && context.Configuration.GetValues(ConfigurationApi.CombineKeys(name, key)).Select(v => v.Value).Distinct().ToList()
-            is [var text]
-        && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : null;
+    )
+    {
+        if (ValueFlow.GetSection(section, context, cancellationToken) is not { } name)
+        {
+            return null;
+        }
+
+        var values = context.Configuration.GetValues(ConfigurationApi.CombineKeys(name, key));
+        if (values.Select(v => v.Value).Distinct().ToList() is not [var text])
+        {
+            return null;
+        }
+
+        return double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
+    }
 }

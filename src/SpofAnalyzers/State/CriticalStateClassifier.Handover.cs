@@ -31,15 +31,23 @@ internal sealed partial class CriticalStateClassifier
     private static StateTier GetTierForDescription(string description) =>
         description == SubscribersDescription ? StateTier.A : StateTier.B;
 
-    private bool MayPassDataBetweenRequests(StateMember member) =>
-        member.Container is { KeyType: { } key, ElementType: var element }
-        && IsIdentifierType(key)
-        && (
-            IsSubscriberType(element)
-            || (IsTokenLikeType(element) && owner.DeclaringSyntaxReferences.Any(r => MayContainRemoval(r.SyntaxTree)))
-        )
-        && !IsProcessLocalName(member.Symbol.Name)
-        && !HoldsAuxiliaryData(member);
+    private bool MayPassDataBetweenRequests(StateMember member)
+    {
+        if (member.Container is not { KeyType: { } key, ElementType: var element } || !IsIdentifierType(key))
+        {
+            return false;
+        }
+
+        if (!IsSubscriberType(element) && !MayBeSingleUseToken(element))
+        {
+            return false;
+        }
+
+        return !IsProcessLocalName(member.Symbol.Name) && !HoldsAuxiliaryData(member);
+    }
+
+    private bool MayBeSingleUseToken(ITypeSymbol element) =>
+        IsTokenLikeType(element) && owner.DeclaringSyntaxReferences.Any(r => MayContainRemoval(r.SyntaxTree));
 
     /// <summary>Describes the data that the member passes between requests, or returns null if it passes none.</summary>
     private string? DescribeDataPassedBetweenRequests(StateMember member, IReadOnlyList<StateUse> uses)
@@ -108,21 +116,24 @@ internal sealed partial class CriticalStateClassifier
     /// Returns true for a <c>TaskCompletionSource</c> or a collection of callbacks. A single delegate per key is a handler table,
     /// not a list of subscribers.
     /// </summary>
-    private static bool IsSubscriberType(ITypeSymbol type) =>
-        type.Name == "TaskCompletionSource"
-        || (
-            StateContainer.FromType(type) is { ElementType: var item }
-            && type.Name != "Channel"
-            && (
-                IsCallbackType(item)
-                || (
-                    !item.DeclaringSyntaxReferences.IsEmpty
-                    && item.GetMembers()
-                        .OfType<IFieldSymbol>()
-                        .Any(f => f.AssociatedSymbol is not IEventSymbol && IsCallbackType(f.Type))
-                )
-            )
-        );
+    private static bool IsSubscriberType(ITypeSymbol type)
+    {
+        if (type.Name == "TaskCompletionSource")
+        {
+            return true;
+        }
+
+        if (StateContainer.FromType(type) is not { ElementType: var item } || type.Name == "Channel")
+        {
+            return false;
+        }
+
+        return IsCallbackType(item) || IsSourceTypeWithCallbackField(item);
+    }
+
+    private static bool IsSourceTypeWithCallbackField(ITypeSymbol type) =>
+        !type.DeclaringSyntaxReferences.IsEmpty
+        && type.GetMembers().OfType<IFieldSymbol>().Any(f => f.AssociatedSymbol is not IEventSymbol && IsCallbackType(f.Type));
 
     private static bool IsCallbackType(ITypeSymbol type) =>
         type is { TypeKind: TypeKind.Delegate } or { Name: "TaskCompletionSource" or "Channel" or "ChannelWriter" };

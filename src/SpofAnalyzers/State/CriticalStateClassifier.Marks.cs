@@ -30,14 +30,23 @@ internal sealed partial class CriticalStateClassifier
     /// <summary>
     /// Describes a collection of simple values based on the member or type name. Returns null if no word matches.
     /// </summary>
-    private string? DescribeByName(StateMember member) =>
-        member.Container is { } container
-        && IsSimpleValueType(container.ElementType)
-        && (container.KeyType is null || IsIdentifierType(container.KeyType))
-            ? DescriptionsByNameWord
-                .FirstOrDefault(m => ContainsWord(member.Symbol.Name, m.Word) || ContainsWord(owner.Name, m.Word))
-                .Meaning
-            : null;
+    private string? DescribeByName(StateMember member)
+    {
+        if (member.Container is not { } container || !IsSimpleValueType(container.ElementType))
+        {
+            return null;
+        }
+
+        if (container.KeyType is not null && !IsIdentifierType(container.KeyType))
+        {
+            return null;
+        }
+
+        var match = DescriptionsByNameWord.FirstOrDefault(m =>
+            ContainsWord(member.Symbol.Name, m.Word) || ContainsWord(owner.Name, m.Word)
+        );
+        return match.Meaning;
+    }
 
     private static bool IsSimpleValueType(ITypeSymbol type) =>
         DomainTypeClassifier.UnwrapNullable(type) is var underlyingType

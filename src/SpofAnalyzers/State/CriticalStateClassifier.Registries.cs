@@ -40,24 +40,17 @@ internal sealed partial class CriticalStateClassifier
             return null;
         }
 
-        var insertion = uses.FirstOrDefault(use =>
-            IsInsertion(use, StateShape.Map)
-            && GetFlowAnalysis(use.Body).Origins.TraceOrigin([.. use.Values, use.Key]).HasExternalInput
-            && !IsCreatedOnMiss(use, uses)
-            && !IsPerConnectionValue(use, member)
-            && !IsInUncalledSetupMethod(use)
-            && !DevelopmentOnlyCode.IsDevelopmentOnly(use.Site)
-            && !CodePhase.IsInitialization(use.Site, index.Context, cancellationToken)
-        );
+        var insertion = uses.FirstOrDefault(use => RegistersConnection(use, member, uses));
         var others = uses.Where(use => use.Scope != insertion?.Scope && !use.IsInShutdown && !IsInConstructorOrInitializer(use))
             .ToList();
         var removal = others.Find(use => use.Kind == ContainerOperation.Remove);
-        if (
-            insertion is null
-            || removal is null
-            || !others.Exists(use => use.Scope != removal.Scope)
-            || IsBackedByPersistentStore(insertion)
-        )
+        if (insertion is null || removal is null)
+        {
+            return null;
+        }
+
+        var isUsedElsewhere = others.Exists(use => use.Scope != removal.Scope);
+        if (!isUsedElsewhere || IsBackedByPersistentStore(insertion))
         {
             return null;
         }
@@ -74,6 +67,24 @@ internal sealed partial class CriticalStateClassifier
             InsertionLocation = insertion.Location,
             RemovalLocation = removal.Location,
         };
+    }
+
+    private bool RegistersConnection(StateUse use, StateMember member, IReadOnlyList<StateUse> uses)
+    {
+        if (!IsInsertion(use, StateShape.Map))
+        {
+            return false;
+        }
+
+        var origin = GetFlowAnalysis(use.Body).Origins.TraceOrigin([.. use.Values, use.Key]);
+        if (!origin.HasExternalInput || IsCreatedOnMiss(use, uses) || IsPerConnectionValue(use, member))
+        {
+            return false;
+        }
+
+        return !IsInUncalledSetupMethod(use)
+            && !DevelopmentOnlyCode.IsDevelopmentOnly(use.Site)
+            && !CodePhase.IsInitialization(use.Site, index.Context, cancellationToken);
     }
 
     /// <summary>Returns true for a string or token that is stored by connection ID. Reconnecting restores such a value.</summary>

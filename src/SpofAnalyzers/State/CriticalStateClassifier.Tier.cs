@@ -56,16 +56,29 @@ internal sealed partial class CriticalStateClassifier
     /// Returns true if the member is named and used like a cache: every function that reads it adds missing entries, and no entry
     /// is modified.
     /// </summary>
-    private bool IsMemoizationCache(StateMember member, IReadOnlyList<StateUse> uses) =>
-        !_isOwnerConfiguredAsCritical
-        && GetShape(member) == StateShape.Map
-        && !IsElementConfiguredAsCritical(member.Container!.ElementType)
-        && DescribeByName(member) is null
-        && MemoizationWords.Any(w => ContainsWord(member.Symbol.Name, w))
-        && !uses.Any(u => u.IsReadModifyWrite)
-        && uses.Where(u => !u.IsAssignment && u.Kind != ContainerOperation.Clear)
-            .GroupBy(u => u.Scope)
-            .All(function => function.Any(u => u.IsLookup) && function.Any(u => u.Kind == ContainerOperation.Insert));
+    private bool IsMemoizationCache(StateMember member, IReadOnlyList<StateUse> uses)
+    {
+        if (_isOwnerConfiguredAsCritical || GetShape(member) != StateShape.Map)
+        {
+            return false;
+        }
+
+        if (IsElementConfiguredAsCritical(member.Container!.ElementType) || DescribeByName(member) is not null)
+        {
+            return false;
+        }
+
+        var isNamedLikeCache = MemoizationWords.Any(w => ContainsWord(member.Symbol.Name, w));
+        if (!isNamedLikeCache || uses.Any(u => u.IsReadModifyWrite))
+        {
+            return false;
+        }
+
+        var usesByFunction = uses.Where(u => !u.IsAssignment && u.Kind != ContainerOperation.Clear).GroupBy(u => u.Scope);
+        return usesByFunction.All(function =>
+            function.Any(u => u.IsLookup) && function.Any(u => u.Kind == ContainerOperation.Insert)
+        );
+    }
 
     /// <summary>Returns true if the name of the member or its containing type indicates statistics.</summary>
     private bool HasStatisticName(StateMember member) =>
@@ -135,26 +148,37 @@ internal sealed partial class CriticalStateClassifier
     private static bool IsIdentifierType(ITypeSymbol keyType)
     {
         keyType = DomainTypeClassifier.UnwrapNullable(keyType);
-        return keyType.IsTupleType
-            || keyType.Name == "Guid"
-            || keyType.SpecialType == SpecialType.System_String
-            || keyType.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_UInt64
-            || (keyType is { TypeKind: TypeKind.Struct } && keyType.Locations.Any(l => l.IsInSource));
+        var isInteger = keyType.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_UInt64;
+        if (isInteger || keyType.IsTupleType || keyType.Name == "Guid" || keyType.SpecialType == SpecialType.System_String)
+        {
+            return true;
+        }
+
+        return keyType.TypeKind == TypeKind.Struct && keyType.Locations.Any(l => l.IsInSource);
     }
 
     /// <summary>Returns true if the member holds auxiliary data, such as logs, delayed notifications or statistics.</summary>
-    private bool HoldsAuxiliaryData(StateMember member) =>
-        owner.AllInterfaces.Any(i => i.Name is "ILoggerProvider" or "ILogger" or "ILogEventSink")
-        || AuxiliaryDataWords.Any(w =>
+    private bool HoldsAuxiliaryData(StateMember member)
+    {
+        if (owner.AllInterfaces.Any(i => i.Name is "ILoggerProvider" or "ILogger" or "ILogEventSink"))
+        {
+            return true;
+        }
+
+        var hasAuxiliaryName = AuxiliaryDataWords.Any(w =>
             ContainsWord(owner.Name, w) || ContainsWord(member.Symbol.Name, w) || ContainsWord(GetElementName(member), w)
-        )
-        || ContainsWord(GetElementName(member), "Connection")
-        || owner
-            .GetMembers()
-            .Any(m =>
-                m is IFieldSymbol { Type: { Name: "Timer" or "PeriodicTimer" or "ITimer" } type }
-                && ContainerOperations.IsBaseClassLibraryType(type)
-            );
+        );
+        if (hasAuxiliaryName || ContainsWord(GetElementName(member), "Connection"))
+        {
+            return true;
+        }
+
+        return owner.GetMembers().Any(IsTimerField);
+    }
+
+    private static bool IsTimerField(ISymbol member) =>
+        member is IFieldSymbol { Type: { Name: "Timer" or "PeriodicTimer" or "ITimer" } type }
+        && ContainerOperations.IsBaseClassLibraryType(type);
 
     /// <summary>Returns true if the word, or its plural, occurs as a whole word in a PascalCase or snake_case name.</summary>
     private static bool ContainsWord(string name, string word)

@@ -42,21 +42,29 @@ internal sealed partial class CriticalStateClassifier(
             return true;
         }
 
-        if (
-            (member.Type.Name == "Channel" && ContainerOperations.UsesDroppingChannel(owner, cancellationToken))
-            || (IsCounter(container) && IsWorkRetryCounter(member))
-        )
+        if (member.Type.Name == "Channel" && ContainerOperations.UsesDroppingChannel(owner, cancellationToken))
         {
             return false;
         }
 
-        return (container.KeyType is null || !DomainTypeClassifier.IsInfrastructureType(container.KeyType))
-            && !DomainTypeClassifier.IsInfrastructureType(container.ElementType)
-            && (
-                IsCounter(container)
-                || (index.DomainTypes.FindDomainType(container.ElementType) is { } domain && !IsCacheEntryType(domain))
-                || DescribeByName(member) is not null
-            );
+        if (IsCounter(container) && IsWorkRetryCounter(member))
+        {
+            return false;
+        }
+
+        var hasInfrastructureKey = container.KeyType is not null && DomainTypeClassifier.IsInfrastructureType(container.KeyType);
+        if (hasInfrastructureKey || DomainTypeClassifier.IsInfrastructureType(container.ElementType))
+        {
+            return false;
+        }
+
+        if (IsCounter(container))
+        {
+            return true;
+        }
+
+        var holdsDomainType = index.DomainTypes.FindDomainType(container.ElementType) is { } domain && !IsCacheEntryType(domain);
+        return holdsDomainType || DescribeByName(member) is not null;
     }
 
     /// <summary>Analyzes how the bodies use the member. Returns null if it is not critical state.</summary>
@@ -101,10 +109,11 @@ internal sealed partial class CriticalStateClassifier(
                 continue;
             }
 
-            var content =
-                description is null || (!holdsData && IsKeyGenerated(use))
-                    ? InsertionClassifier.ClassifyInsertion(use, shape, GetFlowAnalysis(use.Body).Origins, uses)
-                    : ClassifyKeyInsertion(use, GetFlowAnalysis(use.Body).Origins);
+            var classifiesByValue = description is null || (!holdsData && IsKeyGenerated(use));
+            var origins = GetFlowAnalysis(use.Body).Origins;
+            var content = classifiesByValue
+                ? InsertionClassifier.ClassifyInsertion(use, shape, origins, uses)
+                : ClassifyKeyInsertion(use, origins);
             if (content is InsertedDataKind.Original or InsertedDataKind.Accumulated && !IsKeyedByConnectionId(use))
             {
                 insertions.Add((use, content));
@@ -113,11 +122,13 @@ internal sealed partial class CriticalStateClassifier(
 
         // This check comes last because it searches the callers of the inserting code, which is expensive.
         var runtimeInsertions = GetRuntimeInsertions(insertions);
-        if (
-            runtimeInsertions.Length == 0
-            || (shape == StateShape.Scalar && runtimeInsertions.All(i => IsInUncalledSetupMethod(i.Use)))
-            || runtimeInsertions.Any(i => IsBackedByPersistentStore(i.Use))
-        )
+        if (runtimeInsertions.Length == 0)
+        {
+            return null;
+        }
+
+        var isOnlySetDuringSetup = shape == StateShape.Scalar && runtimeInsertions.All(i => IsInUncalledSetupMethod(i.Use));
+        if (isOnlySetDuringSetup || runtimeInsertions.Any(i => IsBackedByPersistentStore(i.Use)))
         {
             return null;
         }
@@ -129,17 +140,19 @@ internal sealed partial class CriticalStateClassifier(
         }
 
         var (insertion, _) = runtimeInsertions[0];
+        var tier = description is null
+            ? DetermineTier(member, shape, runtimeInsertions, uses, removals)
+            : GetTierForDescription(description);
+        var isSourceOfTruth =
+            shape != StateShape.Scalar
+            && !MayBeCopy(member, runtimeInsertions)
+            && !IsRingBuffer(runtimeInsertions.Select(i => i.Use), removals);
         return new StateFact
         {
             Member = member.Symbol,
             Shape = shape,
-            Tier = description is null
-                ? DetermineTier(member, shape, runtimeInsertions, uses, removals)
-                : GetTierForDescription(description),
-            IsSourceOfTruth =
-                shape != StateShape.Scalar
-                && !MayBeCopy(member, runtimeInsertions)
-                && !IsRingBuffer(runtimeInsertions.Select(i => i.Use), removals),
+            Tier = tier,
+            IsSourceOfTruth = isSourceOfTruth,
             Description = member.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
             ElementDescription = description ?? GetElementName(member),
             Location = member.Symbol.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None,
@@ -170,16 +183,17 @@ internal sealed partial class CriticalStateClassifier(
         List<(StateUse Use, InsertedDataKind Content)> insertions
     ) =>
         insertions
-            .Where(i =>
-                !i.Use.IsInShutdown
-                && !DevelopmentOnlyCode.IsDevelopmentOnly(i.Use.Site)
-                && !CodePhase.IsInitialization(i.Use.Site, index.Context, cancellationToken)
-            )
+            .Where(i => RunsInProductionAfterStartup(i.Use))
             .OrderBy(i => i.Use.IsItemMutation)
             .ThenBy(i => i.Content == InsertedDataKind.Accumulated)
             .ThenBy(i => i.Use.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
             .ThenBy(i => i.Use.Site.Syntax.SpanStart)
             .ToArray();
+
+    private bool RunsInProductionAfterStartup(StateUse use) =>
+        !use.IsInShutdown
+        && !DevelopmentOnlyCode.IsDevelopmentOnly(use.Site)
+        && !CodePhase.IsInitialization(use.Site, index.Context, cancellationToken);
 
     /// <summary>Returns the removals outside of construction and shutdown, with single-item removals first.</summary>
     private static StateUse[] GetRuntimeRemovals(List<StateUse> uses) =>

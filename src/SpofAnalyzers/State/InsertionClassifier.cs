@@ -49,9 +49,9 @@ internal static class InsertionClassifier
         if (use.Kind == ContainerOperation.GetOrAdd && use.Values.Any(IsDelegateValue))
         {
             // A factory that calls a method is memoization. A factory that only wraps the caller's input stores original data.
-            return value.DirectInputs.Any(v => !key.ContainsInput(v)) && !use.Values.Any(ContainsNonFrameworkCall)
-                ? InsertedDataKind.Original
-                : InsertedDataKind.Memoized;
+            var wrapsCallerInput =
+                value.DirectInputs.Any(v => !key.ContainsInput(v)) && !use.Values.Any(ContainsNonFrameworkCall);
+            return wrapsCallerInput ? InsertedDataKind.Original : InsertedDataKind.Memoized;
         }
 
         if (value.IsReadFromStore && value.DirectInputs.Count == 0)
@@ -59,44 +59,65 @@ internal static class InsertionClassifier
             return shape == StateShape.Map || IsPartOfReload(use, uses) ? InsertedDataKind.Copy : InsertedDataKind.Accumulated;
         }
 
-        if (
-            shape == StateShape.Map
-            && value.IsComputed
-            && !IsKeyMemberOfValue(use)
-            && !use.Values.All(IsTimestampedRecord)
-            && IsComputedFromKey(use, value, key, uses)
-        )
+        var isComputedMapEntry = shape == StateShape.Map && value.IsComputed;
+        var mayBeMemoized = isComputedMapEntry && !IsKeyMemberOfValue(use) && !use.Values.All(IsTimestampedRecord);
+        if (mayBeMemoized && IsComputedFromKey(use, value, key, uses))
         {
             return InsertedDataKind.Memoized;
         }
 
         // A value that is stored under a random ID cannot be recreated under the same ID.
-        var hasGeneratedKey = shape == StateShape.Map && key.IsRandom && value.IsComputed;
-        return value.HasExternalInput || hasGeneratedKey || (key.HasExternalInput && (value.IsRandom || value.IsActionResult))
-            ? InsertedDataKind.Original
-            : InsertedDataKind.None;
+        var hasGeneratedKey = isComputedMapEntry && key.IsRandom;
+        if (value.HasExternalInput || hasGeneratedKey)
+        {
+            return InsertedDataKind.Original;
+        }
+
+        var isGeneratedForCaller = key.HasExternalInput && (value.IsRandom || value.IsActionResult);
+        return isGeneratedForCaller ? InsertedDataKind.Original : InsertedDataKind.None;
     }
 
     /// <summary>
     /// Returns true for <c>return map.GetOrAdd(key, _ => new Cart())</c>. The factory computes nothing from the key, so the entry
     /// exists only for callers to fill.
     /// </summary>
-    public static bool ReturnsBlankEntry(StateUse use) =>
-        use is { Kind: ContainerOperation.GetOrAdd, Values: [var factory] }
-        && use.Site.GetParentSkippingConversions() is IReturnOperation
-        && ObjectPropertyValues.GetLambda(factory) is { } lambda
-        && SourceOperations.GetReturnedValues(lambda.Body).ToList() is [var entry]
-        && entry.UnwrapConversionsAndAwaits()
+    public static bool ReturnsBlankEntry(StateUse use)
+    {
+        if (use is not { Kind: ContainerOperation.GetOrAdd, Values: [var factory] })
+        {
+            return false;
+        }
+
+        if (
+            use.Site.GetParentSkippingConversions() is not IReturnOperation
+            || ObjectPropertyValues.GetLambda(factory) is not { } lambda
+        )
+        {
+            return false;
+        }
+
+        if (SourceOperations.GetReturnedValues(lambda.Body).ToList() is not [var entry])
+        {
+            return false;
+        }
+
+        return entry.UnwrapConversionsAndAwaits()
             is IObjectCreationOperation { Arguments: [], Initializer: null, Type.DeclaringSyntaxReferences.IsEmpty: false };
+    }
 
     /// <summary>
     /// Returns true if the key is a member of the value (<c>order.Id</c>), so the value is not computed from it.
     /// </summary>
-    private static bool IsKeyMemberOfValue(StateUse use) =>
-        use.Key is { } key
-        && key.UnwrapConversions() is IMemberReferenceOperation
-        && LocalDataFlow.FindRootLocal(key) is { } local
-        && use.Values.Any(v => SymbolEqualityComparer.Default.Equals(LocalDataFlow.FindRootLocal(v), local));
+    private static bool IsKeyMemberOfValue(StateUse use)
+    {
+        if (use.Key is not { } key || key.UnwrapConversions() is not IMemberReferenceOperation)
+        {
+            return false;
+        }
+
+        return LocalDataFlow.FindRootLocal(key) is { } local
+            && use.Values.Any(v => SymbolEqualityComparer.Default.Equals(LocalDataFlow.FindRootLocal(v), local));
+    }
 
     /// <summary>
     /// Returns true if the value is a new record with the current time, such as a seat reservation. It cannot be recomputed from

@@ -52,18 +52,31 @@ internal static class StateFactExtractor
     /// Returns true if in-process state is analyzed for this compilation. Client applications are excluded, as are programs
     /// without a host, a service container or a web server. A library is included if a server project is known to use it.
     /// </summary>
-    public static bool ShouldAnalyze(FactContext context) =>
-        context.Options.ApplicationKind switch
+    public static bool ShouldAnalyze(FactContext context)
+    {
+        var kind = context.Options.ApplicationKind;
+        if (kind == ApplicationKind.Client)
         {
-            ApplicationKind.Client => false,
-            ApplicationKind.Tool => context.GetTypeByMetadataName("Microsoft.Extensions.Hosting.IHost") is not null,
-            _ => context.GetTypeByMetadataName("Microsoft.Extensions.DependencyInjection.IServiceCollection") is not null
-                || (
-                    context.Options.ApplicationKind == ApplicationKind.Server && context.Sources.ReferencingCompilations.Count > 0
-                )
-                || context.GetTypeByMetadataName("Microsoft.Extensions.Hosting.IHost") is not null
-                || context.GetTypeByMetadataName("Microsoft.AspNetCore.Http.HttpContext") is not null,
-        };
+            return false;
+        }
+
+        if (kind == ApplicationKind.Tool)
+        {
+            return HasType("Microsoft.Extensions.Hosting.IHost");
+        }
+
+        if (HasType("Microsoft.Extensions.DependencyInjection.IServiceCollection"))
+        {
+            return true;
+        }
+
+        var isUsedByServer = kind == ApplicationKind.Server && context.Sources.ReferencingCompilations.Count > 0;
+        return isUsedByServer
+            || HasType("Microsoft.Extensions.Hosting.IHost")
+            || HasType("Microsoft.AspNetCore.Http.HttpContext");
+
+        bool HasType(string metadataName) => context.GetTypeByMetadataName(metadataName) is not null;
+    }
 
     /// <summary>
     /// Returns the process-lifetime members that could hold state, based only on their types and DI registrations.

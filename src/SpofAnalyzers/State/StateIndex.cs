@@ -152,13 +152,18 @@ internal sealed class StateIndex
         var seen = new HashSet<SyntaxNode>();
         foreach (var name in node.DescendantNodes().OfType<IdentifierNameSyntax>())
         {
-            if (
-                names.Contains(name.Identifier.ValueText)
-                && (filter is null || filter(name))
-                && CodeBody.FindEnclosingRoot(name) is { } root
-                && seen.Add(root)
-                && CodeBody.Bind(root, Context.GetSemanticModel(root.SyntaxTree), cancellationToken) is { } body
-            )
+            var isMatch = names.Contains(name.Identifier.ValueText) && (filter is null || filter(name));
+            if (!isMatch)
+            {
+                continue;
+            }
+
+            if (CodeBody.FindEnclosingRoot(name) is not { } root || !seen.Add(root))
+            {
+                continue;
+            }
+
+            if (CodeBody.Bind(root, Context.GetSemanticModel(root.SyntaxTree), cancellationToken) is { } body)
             {
                 yield return body;
             }

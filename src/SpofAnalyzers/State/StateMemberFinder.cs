@@ -119,17 +119,20 @@ internal static class StateMemberFinder
     private static bool IsThreadStatic(IFieldSymbol field) =>
         field.IsStatic && field.GetAttributes().Any(a => a.AttributeClass?.Name == "ThreadStaticAttribute");
 
-    private static bool IsStaticScalar(MemberDeclarationSyntax member, TypeSyntax type) =>
-        member.Modifiers.Any(SyntaxKind.StaticKeyword)
-        && !member.Modifiers.Any(SyntaxKind.ReadOnlyKeyword)
-        && (
-            member is FieldDeclarationSyntax
-            || (
-                member is PropertyDeclarationSyntax { AccessorList: { } accessors }
-                && accessors.Accessors.Any(a => a.IsKind(SyntaxKind.SetAccessorDeclaration))
-            )
-        )
-        && StripNullable(type) is IdentifierNameSyntax or QualifiedNameSyntax or GenericNameSyntax;
+    private static bool IsStaticScalar(MemberDeclarationSyntax member, TypeSyntax type)
+    {
+        if (!member.Modifiers.Any(SyntaxKind.StaticKeyword) || member.Modifiers.Any(SyntaxKind.ReadOnlyKeyword))
+        {
+            return false;
+        }
+
+        var isWritable = member is FieldDeclarationSyntax || HasSetAccessor(member);
+        return isWritable && StripNullable(type) is IdentifierNameSyntax or QualifiedNameSyntax or GenericNameSyntax;
+    }
+
+    private static bool HasSetAccessor(MemberDeclarationSyntax member) =>
+        member is PropertyDeclarationSyntax { AccessorList: { } accessors }
+        && accessors.Accessors.Any(a => a.IsKind(SyntaxKind.SetAccessorDeclaration));
 
     private static bool IsContainer(TypeSyntax type, HashSet<string>? aliases) =>
         StripNullable(type) switch

@@ -128,13 +128,21 @@ internal static class WriteThroughDetector
                 && MethodNameVerbs.StartsWithWord(method.Name, WriteMethodPrefixes);
         }
 
-        return MethodNameVerbs.StartsWithWord(method.Name, WriteMethodPrefixes)
-            && !MethodNameVerbs.StartsWithWord(method.Name, ClientFactoryMethodPrefixes)
-            && receiver.UnwrapConversions() is var target
-            && target is not IInstanceReferenceOperation
-            && target.Type is { } type
-            && !IsInMemory(type)
-            && IsStore(type);
+        if (
+            !MethodNameVerbs.StartsWithWord(method.Name, WriteMethodPrefixes)
+            || MethodNameVerbs.StartsWithWord(method.Name, ClientFactoryMethodPrefixes)
+        )
+        {
+            return false;
+        }
+
+        var target = receiver.UnwrapConversions();
+        if (target is IInstanceReferenceOperation || target.Type is not { } type)
+        {
+            return false;
+        }
+
+        return !IsInMemory(type) && IsStore(type);
     }
 
     /// <summary>Returns true for in-memory types such as BCL collections, channels, memory caches and the HTTP session.</summary>

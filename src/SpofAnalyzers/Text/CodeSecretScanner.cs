@@ -131,12 +131,7 @@ internal static class CodeSecretScanner
             }
 
             var end = line[i] == '"' ? FindLiteralEnd(line, i) : i + 1;
-            var isStandalone =
-                line[i] == '"'
-                && end - i > 2
-                && IsNonUriLiteral(line, i)
-                && (i == 0 || line[i - 1] is not ('[' or '$'))
-                && line.Substring(i, end - i).TrimEnd('"', '=').IndexOf('=') < 0;
+            var isStandalone = IsStandaloneLiteral(line, i, end);
             var isBrokerName =
                 canShowBrokerNames
                 && calls.Count > 0
@@ -146,6 +141,24 @@ internal static class CodeSecretScanner
         }
 
         return result.ToString();
+    }
+
+    private static bool IsStandaloneLiteral(string line, int start, int end)
+    {
+        var isNonEmptyLiteral = line[start] == '"' && end - start > 2;
+        if (!isNonEmptyLiteral || !IsNonUriLiteral(line, start))
+        {
+            return false;
+        }
+
+        var isIndexerKeyOrInterpolated = start > 0 && line[start - 1] is '[' or '$';
+        if (isIndexerKeyOrInterpolated)
+        {
+            return false;
+        }
+
+        var hasKeyValuePair = line.Substring(start, end - start).TrimEnd('"', '=').IndexOf('=') >= 0;
+        return !hasKeyValuePair;
     }
 
     /// <summary>Returns the method or type name before an opening parenthesis, or an empty string if there is none.</summary>

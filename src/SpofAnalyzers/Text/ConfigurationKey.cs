@@ -133,10 +133,18 @@ internal static class ConfigurationKey
             return false; // "RegionEndpoint" of the AWS libraries is a region.
         }
 
-        return Array.IndexOf(HostWords, lastWord) >= 0
-            || (leafWords.Count > 1 && Array.IndexOf(HostWords, leafWords[leafWords.Count - 2] + lastWord) >= 0)
-            || (lastWord == "name" && leafWords.Count > 1 && leafWords[leafWords.Count - 2] == "host")
-            || (lastWord is "addr" or "hosturl");
+        if (Array.IndexOf(HostWords, lastWord) >= 0 || lastWord is "addr" or "hosturl")
+        {
+            return true;
+        }
+
+        if (leafWords.Count == 1)
+        {
+            return false;
+        }
+
+        var previousWord = leafWords[leafWords.Count - 2];
+        return Array.IndexOf(HostWords, previousWord + lastWord) >= 0 || (previousWord == "host" && lastWord == "name");
     }
 
     /// <summary>Returns true for a key whose value looks like an endpoint but is never called by the program.</summary>

@@ -174,9 +174,9 @@ internal static class ConnectionStringParser
         {
             // SqlClient rejects "Host". "SslMode" does not identify the provider, because Npgsql and MySqlConnector both accept
             // it.
-            return port == "3306" || (isMySql && !keywords.Has("username") && port != "5432")
-                ? ConnectionProvider.MySql
-                : ConnectionProvider.PostgreSql;
+            var hasPostgresHint = keywords.Has("username") || port == "5432";
+            var prefersMySql = port == "3306" || (isMySql && !hasPostgresHint);
+            return prefersMySql ? ConnectionProvider.MySql : ConnectionProvider.PostgreSql;
         }
 
         if (keywords.HasAny(PostgresKeywords) || port == "5432")
@@ -184,13 +184,7 @@ internal static class ConnectionStringParser
             return ConnectionProvider.PostgreSql;
         }
 
-        if (
-            keywords.HasAny(SqlServerKeywords)
-            || source.IndexOf('\\') >= 0
-            || source.StartsWith("(local", StringComparison.OrdinalIgnoreCase)
-            || source.StartsWith("tcp:", StringComparison.OrdinalIgnoreCase)
-            || source == "."
-        )
+        if (keywords.HasAny(SqlServerKeywords) || HasSqlServerSourceSyntax(source))
         {
             return ConnectionProvider.SqlServer;
         }
@@ -206,10 +200,15 @@ internal static class ConnectionStringParser
         }
 
         var comma = source.IndexOf(',');
-        return comma > 0 && HostPortParser.ParsePort(source.Substring(comma + 1).Trim()) is not null
-            ? ConnectionProvider.SqlServer
-            : ConnectionProvider.Unknown;
+        var hasPortAfterComma = comma > 0 && HostPortParser.ParsePort(source.Substring(comma + 1).Trim()) is not null;
+        return hasPortAfterComma ? ConnectionProvider.SqlServer : ConnectionProvider.Unknown;
     }
+
+    private static bool HasSqlServerSourceSyntax(string source) =>
+        source.IndexOf('\\') >= 0
+        || source.StartsWith("(local", StringComparison.OrdinalIgnoreCase)
+        || source.StartsWith("tcp:", StringComparison.OrdinalIgnoreCase)
+        || source == ".";
 
     private static void AddServers(ConnectionKeywords keywords, ConnectionProvider provider, List<ParsedEndpoint> endpoints)
     {

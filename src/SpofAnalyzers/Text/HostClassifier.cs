@@ -303,7 +303,12 @@ internal static class HostClassifier
             return IPAddress.TryParse(name, out var v6) ? v6 : null;
         }
 
-        return IsDigit(name[0]) && IsDottedQuad(name) && IPAddress.TryParse(name, out var v4) ? v4 : null;
+        if (!IsDigit(name[0]) || !IsDottedQuad(name))
+        {
+            return null;
+        }
+
+        return IPAddress.TryParse(name, out var v4) ? v4 : null;
     }
 
     private static bool IsIpAddress(string name) => name.Length > 0 && ParseIpAddress(name) is not null;

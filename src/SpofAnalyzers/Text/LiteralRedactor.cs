@@ -89,12 +89,20 @@ internal static class LiteralRedactor
             return RedactConnectionString(text, separator);
         }
 
-        return
-            scheme == text.Length
-            || HostPortParser.IndexOfAnyOutsidePlaceholders(text, scheme, text.Length, '/', '?', '#') >= 0
-            || HostPortParser.IndexOfAnyOutsidePlaceholders(text, scheme, text.Length, ':', '@', '%') < 0
-            ? Redaction.RedactText(text)
-            : text.Substring(0, scheme) + Redaction.Mask;
+        return MayEndInUserInfo(text, scheme) ? text.Substring(0, scheme) + Redaction.Mask : Redaction.RedactText(text);
+    }
+
+    private static bool MayEndInUserInfo(string text, int authorityStart)
+    {
+        if (authorityStart == text.Length)
+        {
+            return false;
+        }
+
+        var isAuthorityComplete =
+            HostPortParser.IndexOfAnyOutsidePlaceholders(text, authorityStart, text.Length, '/', '?', '#') >= 0;
+        return !isAuthorityComplete
+            && HostPortParser.IndexOfAnyOutsidePlaceholders(text, authorityStart, text.Length, ':', '@', '%') >= 0;
     }
 
     /// <summary>Redacts an MSBuild expression. Keeps names, functions and versions, and masks password-like words.</summary>
@@ -104,22 +112,23 @@ internal static class LiteralRedactor
         for (var at = 0; at < text.Length; )
         {
             var end = at;
-            while (end < text.Length && (char.IsLetterOrDigit(text[end]) || text[end] is '!' or '#' or '&' or '~' or '_' or '-'))
+            while (end < text.Length && IsMSBuildWordCharacter(text[end]))
             {
                 end++;
             }
 
             var word = text.Substring(at, Math.Max(end, at + 1) - at);
-            shown.Append(
-                end == at || UrlPathRedactor.IsReadableName(word) || word.StartsWith("net", StringComparison.OrdinalIgnoreCase)
-                    ? word
-                    : Redaction.Mask
-            );
+            var isSeparator = end == at;
+            var canShow =
+                isSeparator || UrlPathRedactor.IsReadableName(word) || word.StartsWith("net", StringComparison.OrdinalIgnoreCase);
+            shown.Append(canShow ? word : Redaction.Mask);
             at += word.Length;
         }
 
         return Redaction.RedactText(shown.ToString());
     }
+
+    private static bool IsMSBuildWordCharacter(char c) => char.IsLetterOrDigit(c) || c is '!' or '#' or '&' or '~' or '_' or '-';
 
     private static string RedactConnectionString(string text, char separator)
     {

@@ -17,11 +17,7 @@ internal static class NameTokenizer
                 continue;
             }
 
-            var startsWord =
-                start >= 0
-                && char.IsUpper(c)
-                && (!char.IsUpper(name[i - 1]) || (i + 1 < name.Length && char.IsLower(name[i + 1])));
-            if (startsWord)
+            if (start >= 0 && StartsCapitalizedWord(name, i))
             {
                 AddWord(words, name, start, i);
                 start = i;
@@ -34,6 +30,22 @@ internal static class NameTokenizer
 
         AddWord(words, name, start, name.Length);
         return words;
+    }
+
+    private static bool StartsCapitalizedWord(string name, int index)
+    {
+        if (!char.IsUpper(name[index]))
+        {
+            return false;
+        }
+
+        if (!char.IsUpper(name[index - 1]))
+        {
+            return true;
+        }
+
+        // After an acronym, the last capital letter starts the next word, as in "HTTPClient".
+        return index + 1 < name.Length && char.IsLower(name[index + 1]);
     }
 
     /// <summary>

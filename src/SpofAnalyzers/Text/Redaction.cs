@@ -169,11 +169,18 @@ internal static class Redaction
     public static bool IsUserKey(string key)
     {
         var words = NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(ConfigurationKey.Normalize(key)));
-        return words.Count > 0
-            && (
-                words[words.Count - 1] is "user" or "username" or "login" or "userid" or "uid"
-                || (words.Count > 1 && words[words.Count - 2] == "user" && words[words.Count - 1] is "name" or "id")
-            );
+        if (words.Count == 0)
+        {
+            return false;
+        }
+
+        var lastWord = words[words.Count - 1];
+        if (lastWord is "user" or "username" or "login" or "userid" or "uid")
+        {
+            return true;
+        }
+
+        return words.Count > 1 && words[words.Count - 2] == "user" && lastWord is "name" or "id";
     }
 
     /// <summary>Returns true if the value looks like a password, token or key, or contains one.</summary>

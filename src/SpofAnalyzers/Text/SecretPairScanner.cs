@@ -43,19 +43,9 @@ internal static class SecretPairScanner
         var separator = SkipToSeparator(text, keyEnd);
 
         // A connection string key may have two words, as in "User ID = x".
-        if (
-            includeUserNames
-            && separator == keyEnd + 1
-            && separator < text.Length
-            && text[keyEnd] == ' '
-            && char.IsLetter(text[separator])
-            && FindKeyEnd(text, separator) is var secondEnd
-            && SkipToSeparator(text, secondEnd) is var next
-            && next < text.Length
-            && text[next] == '='
-        )
+        if (includeUserNames && FindSecondKeyWord(text, keyEnd, separator) is { } secondWord)
         {
-            (keyEnd, separator) = (secondEnd, next);
+            (keyEnd, separator) = secondWord;
         }
 
         if (separator >= text.Length)
@@ -85,23 +75,47 @@ internal static class SecretPairScanner
             start++;
         }
 
-        if (
-            start >= text.Length
-            || (start + 1 < text.Length && text[separator] == ':' && text[start] == '/' && text[start + 1] == '/')
-            || (isValueNextArgument && !CodeSecretScanner.IsNonUriLiteral(text, start))
-        )
+        if (start >= text.Length)
         {
             return null;
         }
 
-        var end = FindValueEnd(text, start, isConnectionString && text[separator] == '=', isFlag && !isPair);
-        if (at > 0 && text[at - 1] == ',' && text[separator] == '=' && key.Equals("password", StringComparison.OrdinalIgnoreCase))
+        var isUriScheme = start + 1 < text.Length && text[separator] == ':' && text[start] == '/' && text[start + 1] == '/';
+        if (isUriScheme || (isValueNextArgument && !CodeSecretScanner.IsNonUriLiteral(text, start)))
+        {
+            return null;
+        }
+
+        var isAssignment = text[separator] == '=';
+        var end = FindValueEnd(text, start, isConnectionString: isConnectionString && isAssignment, isFlag: isFlag && !isPair);
+        var followsComma = at > 0 && text[at - 1] == ',';
+        if (followsComma && isAssignment && key.Equals("password", StringComparison.OrdinalIgnoreCase))
         {
             end = RedisConfigurationParser.FindValueEnd(text, end);
         }
 
+        if (isSecret || text[start] is '"' or '\'')
+        {
+            return (start, end);
+        }
+
         // In code such as "var user = await Find(id);", the right-hand side is not a user name.
-        return isSecret || text[start] is '"' or '\'' || text.IndexOf('(', start, end - start) < 0 ? (start, end) : null;
+        var containsCall = text.IndexOf('(', start, end - start) >= 0;
+        return containsCall ? null : (start, end);
+    }
+
+    /// <summary>Returns the end of the second word of a key and the index of the <c>=</c> after it, or null if there is none.</summary>
+    private static (int KeyEnd, int Separator)? FindSecondKeyWord(string text, int firstWordEnd, int start)
+    {
+        var followsSingleSpace = start == firstWordEnd + 1 && start < text.Length && text[firstWordEnd] == ' ';
+        if (!followsSingleSpace || !char.IsLetter(text[start]))
+        {
+            return null;
+        }
+
+        var keyEnd = FindKeyEnd(text, start);
+        var separator = SkipToSeparator(text, keyEnd);
+        return separator < text.Length && text[separator] == '=' ? (keyEnd, separator) : null;
     }
 
     private static int FindKeyEnd(string text, int at)

@@ -10,11 +10,17 @@ internal static class SqliteConnectionString
     {
         var keywords = ConnectionKeywords.Parse(text);
         var source = GetDataSource(keywords);
-        return text.Trim() == ":memory:"
-            || string.Equals(keywords?["mode"], "Memory", StringComparison.OrdinalIgnoreCase)
-            || source is ":memory:"
-            || (source is not null && source.Length == 0)
-            || (source is not null && source.IndexOf("mode=memory", StringComparison.OrdinalIgnoreCase) >= 0);
+        if (text.Trim() == ":memory:" || string.Equals(keywords?["mode"], "Memory", StringComparison.OrdinalIgnoreCase))
+        {
+            return true;
+        }
+
+        if (source is null)
+        {
+            return false;
+        }
+
+        return source is ":memory:" or "" || source.IndexOf("mode=memory", StringComparison.OrdinalIgnoreCase) >= 0;
     }
 
     /// <summary>Returns the path of the database file, or null if the connection string does not specify one.</summary>

@@ -173,7 +173,13 @@ internal static class TextRedactor
         }
 
         var colon = word.IndexOf(':');
-        return (colon > 0 && colon < atSign) || (isValue && word.IndexOf('/', 0, atSign) > 0) ? atSign : 0;
+        if (colon > 0 && colon < atSign)
+        {
+            return atSign;
+        }
+
+        var hasOracleCredentials = isValue && word.IndexOf('/', 0, atSign) > 0;
+        return hasOracleCredentials ? atSign : 0;
     }
 
     private static bool IsWordStart(string text, int at) =>

@@ -43,10 +43,19 @@ internal static class UriEndpointParser
     /// </summary>
     public static string? GetUncHost(string text)
     {
-        var end = text.StartsWith(@"\\", StringComparison.Ordinal) ? text.IndexOf('\\', 2) : -1;
-        return end > 3 && text.Length > end + 1 && HostPortParser.IsHost(text.Substring(2, end - 2))
-            ? text.Substring(2, end - 2)
-            : null;
+        if (!text.StartsWith(@"\\", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var end = text.IndexOf('\\', 2);
+        if (end <= 3 || end == text.Length - 1)
+        {
+            return null;
+        }
+
+        var host = text.Substring(2, end - 2);
+        return HostPortParser.IsHost(host) ? host : null;
     }
 
     /// <summary>Returns the length of the <c>scheme://</c> prefix at <paramref name="start"/>, or 0 if there is none.</summary>

@@ -173,26 +173,25 @@ internal static class UrlPathRedactor
                     return false;
                 }
             }
-            else if (
-                (letters > 0 ? digits > 2 : digits > 4)
-                || (mayBeKey && digits > 0)
-                || (
-                    i < text.Length
-                    && text[i] is '!' or '@' or '=' or '&' or '#' or '%' or ';' or '"' or '\'' or '`' or '<'
-                    && !IsRegexGroupSyntax(text, i)
-                )
-            )
-            {
-                return false;
-            }
             else
             {
+                var maxDigits = letters > 0 ? 2 : 4;
+                var hasTooManyDigits = digits > maxDigits || (mayBeKey && digits > 0);
+                if (hasTooManyDigits || (i < text.Length && IsUnexpectedSymbol(text, i)))
+                {
+                    return false;
+                }
+
                 letters = digits = 0;
             }
         }
 
         return true;
     }
+
+    private static bool IsUnexpectedSymbol(string text, int index) =>
+        text[index] is '!' or '@' or '=' or '&' or '#' or '%' or ';' or '"' or '\'' or '`' or '<'
+        && !IsRegexGroupSyntax(text, index);
 
     private static bool IsReadablePathSegment(string segment, bool mayBeKey, bool allowsNumbers) =>
         !HasRandomCasing(segment) && (ConsistsOfReadableNames(segment, mayBeKey) || (allowsNumbers && IsNumberedName(segment)));

@@ -49,8 +49,11 @@ internal sealed class OpenPsaFormulaReader(OpenPsaNameResolver scopes, IReadOnly
     private ReferenceFormula ReadReference(OpenPsaElement element, OpenPsaDefinition gate, string? kind)
     {
         var name = scopes.Resolve(gate.ContainerPath, element.GetRequiredAttribute("name"));
-        return kind is null || !kinds.TryGetValue(name, out var defined) || defined == kind
-            ? new ReferenceFormula(name, element.Location)
-            : throw element.CreateException($"gate '{gate.Name}' uses '{name}' as a {kind}, but it is a {defined}");
+        if (kind is not null && kinds.TryGetValue(name, out var defined) && defined != kind)
+        {
+            throw element.CreateException($"gate '{gate.Name}' uses '{name}' as a {kind}, but it is a {defined}");
+        }
+
+        return new ReferenceFormula(name, element.Location);
     }
 }

@@ -34,7 +34,8 @@ internal sealed class OpenPsaNames
     {
         var legal = string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) || c == '_' || c == '-' ? c : '_'));
         legal = legal.Replace("--", "__", StringComparison.Ordinal).TrimEnd('-');
-        return legal.Length > 0 && (char.IsAsciiLetter(legal[0]) || legal[0] == '_') ? legal : "_" + legal;
+        var hasValidStart = legal.Length > 0 && (char.IsAsciiLetter(legal[0]) || legal[0] == '_');
+        return hasValidStart ? legal : "_" + legal;
     }
 
     /// <summary>Replaces characters that are invalid in XML with underscores.</summary>

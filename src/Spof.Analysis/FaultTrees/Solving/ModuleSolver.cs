@@ -40,10 +40,8 @@ internal sealed class ModuleSolver
     {
         int[][] orders = [.. _orders.GetCandidateOrders(module)];
         var isLimited = _options.MaxOrder is not null;
-        var function =
-            includeBdd || (includeCutSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp)
-                ? BuildBdd(module, orders)
-                : null;
+        var cutSetsNeedBdd = includeCutSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp;
+        var function = includeBdd || cutSetsNeedBdd ? BuildBdd(module, orders) : null;
         var sets = includeCutSets ? BuildCutSets(module, orders, function) : null;
         return new SolvedModule(module.Root, includeBdd ? function : null, sets);
     }

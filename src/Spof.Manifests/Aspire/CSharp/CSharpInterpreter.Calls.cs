@@ -16,16 +16,21 @@ internal sealed partial class CSharpInterpreter
         Dispatch(function, new(nameof(Action.Invoke), null, [.. arguments.Select(a => ((string?)null, a))]));
 
     /// <summary>Applies a function to a value, or to each object that the value may be, and merges the results.</summary>
-    public Value MapAlternatives(Value value, Func<Value, Value> selector) =>
-        value.Data is ConditionalObject either
-            ? evaluation.EvaluateWithDepthLimit(() =>
-                Branches.EvaluateConditional(
-                    either.Condition,
-                    () => MapAlternatives(either.WhenTrue, selector),
-                    () => MapAlternatives(either.WhenFalse, selector)
-                )
+    public Value MapAlternatives(Value value, Func<Value, Value> selector)
+    {
+        if (value.Data is not ConditionalObject either)
+        {
+            return selector(value);
+        }
+
+        return evaluation.EvaluateWithDepthLimit(() =>
+            Branches.EvaluateConditional(
+                either.Condition,
+                () => MapAlternatives(either.WhenTrue, selector),
+                () => MapAlternatives(either.WhenFalse, selector)
             )
-            : selector(value);
+        );
+    }
 
     private static IReadOnlyList<ParameterSyntax> GetParameters(SyntaxNode function) =>
         function is SimpleLambdaExpressionSyntax lambda
@@ -207,9 +212,13 @@ internal sealed partial class CSharpInterpreter
     private bool AcceptsArguments(SyntaxNode function, InterpretedCall call)
     {
         var parameters = GetParameters(function);
-        return (call.Arguments.Count <= parameters.Count || parameters.Any(IsParamsParameter))
-            && call.Arguments.All(a => a.Name is null || parameters.Any(p => p.Identifier.ValueText == a.Name))
-            && parameters.Index().All(p => IsParamsParameter(p.Item) || CanBindParameter(p.Item, p.Index));
+        if (call.Arguments.Count > parameters.Count && !parameters.Any(IsParamsParameter))
+        {
+            return false;
+        }
+
+        var areNamesKnown = call.Arguments.All(a => a.Name is null || parameters.Any(p => p.Identifier.ValueText == a.Name));
+        return areNamesKnown && parameters.Index().All(p => IsParamsParameter(p.Item) || CanBindParameter(p.Item, p.Index));
 
         bool CanBindParameter(ParameterSyntax parameter, int index) =>
             call.FindArgument(index, parameter.Identifier.ValueText) is { } argument

@@ -231,14 +231,17 @@ internal sealed partial class CSharpInterpreter
         return (before, Assign(counter, EvaluateBinaryOperator(operatorToken.Text[..1], before, () => 1), scope));
     }
 
-    private Value Assign(AssignmentExpressionSyntax assignment, InterpreterScope scope) =>
-        Assign(
-            assignment.Left,
-            assignment.OperatorToken.Text is [_, _, ..] sign
-                ? EvaluateBinaryOperator(sign[..^1], Evaluate(assignment.Left, scope), () => Evaluate(assignment.Right, scope))
-                : Evaluate(assignment.Right, scope),
-            scope
-        );
+    private Value Assign(AssignmentExpressionSyntax assignment, InterpreterScope scope)
+    {
+        var operatorText = assignment.OperatorToken.Text;
+        var isCompound = operatorText.Length > 1;
+        var value = isCompound
+            ? EvaluateBinaryOperator(operatorText[..^1], Evaluate(assignment.Left, scope), () =>
+                Evaluate(assignment.Right, scope)
+            )
+            : Evaluate(assignment.Right, scope);
+        return Assign(assignment.Left, value, scope);
+    }
 
     /// <summary>Assigns a value to a variable, a member, an indexer or the elements of a tuple.</summary>
     private Value Assign(SyntaxNode? target, Value value, InterpreterScope scope)
@@ -307,14 +310,19 @@ internal sealed partial class CSharpInterpreter
                 _ => HandleUnresolvedCall(one, new(member, ProgramSyntaxIndex.GetPosition(at), (null, value))),
             });
 
-    private Value EvaluateSwitch(Value value, SwitchExpressionArmSyntax[] arms, InterpreterScope scope) =>
-        arms is not [var first, .. var rest]
-            ? CreateUnknownFrom(value)
-            : Branches.EvaluateConditional(
-                MatchPattern(value, first.Pattern, first.WhenClause, scope),
-                () => Evaluate(first.Expression, scope),
-                () => evaluation.EvaluateWithDepthLimit(() => EvaluateSwitch(value, rest, scope))
-            );
+    private Value EvaluateSwitch(Value value, SwitchExpressionArmSyntax[] arms, InterpreterScope scope)
+    {
+        if (arms is not [var first, .. var rest])
+        {
+            return CreateUnknownFrom(value);
+        }
+
+        return Branches.EvaluateConditional(
+            MatchPattern(value, first.Pattern, first.WhenClause, scope),
+            () => Evaluate(first.Expression, scope),
+            () => evaluation.EvaluateWithDepthLimit(() => EvaluateSwitch(value, rest, scope))
+        );
+    }
 
     private Value MatchPattern(Value value, PatternSyntax pattern, WhenClauseSyntax? when, InterpreterScope scope) =>
         EvaluateBinaryOperator("&&", MatchPattern(value, pattern, scope), () =>

@@ -217,15 +217,23 @@ internal sealed class ArmJsonParser(string text, SourcePosition start) : Express
         };
 
     private static ObjectExpression ReadObject(IEnumerable<YamlEntry> entries) =>
-        new([
-            .. entries.SelectMany(e =>
-                e is { Key: "copy", Value: YamlSequence copies }
-                    ? copies.Items.Select(copy => new ObjectPropertySyntax(
-                        ReadValue(copy["name"]),
-                        new ForExpression(ReadCopyLoop(copy, null), ReadValue(copy["input"])),
-                        copy.At
-                    ))
-                    : [new ObjectPropertySyntax(ReadStringOrExpression(e.Key, e.KeyPosition), ReadValue(e.Value), e.KeyPosition)]
-            ),
-        ]);
+        new([.. entries.SelectMany(ReadObjectProperties)]);
+
+    private static IEnumerable<ObjectPropertySyntax> ReadObjectProperties(YamlEntry entry)
+    {
+        if (entry is { Key: "copy", Value: YamlSequence copies })
+        {
+            return copies.Items.Select(ReadCopiedProperty);
+        }
+
+        var name = ReadStringOrExpression(entry.Key, entry.KeyPosition);
+        return [new ObjectPropertySyntax(name, ReadValue(entry.Value), entry.KeyPosition)];
+    }
+
+    private static ObjectPropertySyntax ReadCopiedProperty(YamlNode copy)
+    {
+        var name = ReadValue(copy["name"]);
+        var loop = new ForExpression(ReadCopyLoop(copy, alias: null), ReadValue(copy["input"]));
+        return new ObjectPropertySyntax(name, loop, copy.At);
+    }
 }

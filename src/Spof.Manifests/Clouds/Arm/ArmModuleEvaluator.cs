@@ -381,14 +381,13 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
                 : bySymbol;
         }
 
-        return _call
-            .Template.Resources.Where(r =>
-                key is null || (r.IsModule && key.StartsWith(r.Type, StringComparison.OrdinalIgnoreCase))
-            )
+        var name = RepositoryPath.GetFileName(target);
+        var candidates = _call.Template.Resources.Where(r =>
+            key is null || (r.IsModule && key.StartsWith(r.Type, StringComparison.OrdinalIgnoreCase))
+        );
+        return candidates
             .SelectMany(r => ValueOperations.Flatten(_resources[r.SymbolicName]!).Items)
-            .FirstOrDefault(handle =>
-                RepositoryPath.GetFileName(target).Equals(FindMember(handle, "name")?.Text, StringComparison.OrdinalIgnoreCase)
-            );
+            .FirstOrDefault(handle => name.Equals(FindMember(handle, "name")?.Text, StringComparison.OrdinalIgnoreCase));
     }
 
     private Value ResolveParameter(ArmParameterDeclaration parameter)
@@ -535,12 +534,11 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         {
             FallbackResolver = name => Value.CreateMap(("value", FindMember(handle["outputs"]!, name) ?? Value.Null)),
         };
-        handle
-            .DeclareMember("module", resource.At, () => new(CreateChildModule(resource, scope, existence)))
-            .DeclareMember("outputs", null, () =>
-                handle["module"]!.Data is ArmModuleEvaluator module ? new(module.Outputs) : handle["module"]!
-            )
-            .DeclareMember("properties", null, () => Value.CreateMap(("outputs", new(wrappedOutputs))));
+        handle.DeclareMember("module", resource.At, () => new(CreateChildModule(resource, scope, existence)));
+        handle.DeclareMember("outputs", at: null, GetOutputs);
+        handle.DeclareMember("properties", at: null, () => Value.CreateMap(("outputs", new(wrappedOutputs))));
+
+        Value GetOutputs() => handle["module"]!.Data is ArmModuleEvaluator module ? new(module.Outputs) : handle["module"]!;
     }
 
     /// <summary>Evaluates a top-level property of a resource. For a module, also looks under <c>properties</c>.</summary>

@@ -84,17 +84,20 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
         var found = target.Data switch
         {
             CatalogResource other => other[name],
-            LazyObject block => block.MemberNames.FirstOrDefault(key => AreNamesEquivalent(key, name)) is { } key
-                ? block[key]!
-                : Value.Null,
+            LazyObject block => GetBlockAttribute(block, name),
             ValueMap map => GetMapAttribute(map, name),
             List<Value> and [var only] when target.Unknown is null => GetAttribute(only, name),
             List<Value> => GetAttributeOfItems(target, name),
             _ => Value.Null,
         };
-        return found.IsNull && target.Unknown is not null && !Context.IsKnownToBeNonEmpty(target)
-            ? Symbols.GetUnknownMember(target, name)
-            : found;
+        var mayBeHidden = found.IsNull && target.Unknown is not null && !Context.IsKnownToBeNonEmpty(target);
+        return mayBeHidden ? Symbols.GetUnknownMember(target, name) : found;
+    }
+
+    private static Value GetBlockAttribute(LazyObject block, string name)
+    {
+        var memberName = block.MemberNames.FirstOrDefault(key => AreNamesEquivalent(key, name));
+        return memberName is null ? Value.Null : block[memberName]!;
     }
 
     public List<Value> GetFactItems(string fact) => FlattenToList(this[fact]).Items;

@@ -12,22 +12,31 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
     private readonly List<string> _templatePaths = [.. files.Select(f => f.Path)];
 
     /// <summary>Returns whether a file is a template. Serverless Framework files, whose resources are nested, are not.</summary>
-    public static bool IsTemplate(ManifestFile file) =>
-        (
-            file.Text.Contains("AWSTemplateFormatVersion", StringComparison.Ordinal)
-            || (file.Text.Contains("AWS::", StringComparison.Ordinal) && GetResourceTypeRegex().IsMatch(file.Text))
-        ) && (TextLines.HasTopLevelKey(file.Text, "Resources") || file.Text.Contains("\"Resources\"", StringComparison.Ordinal));
+    public static bool IsTemplate(ManifestFile file)
+    {
+        var text = file.Text;
+        var isCloudFormation =
+            text.Contains("AWSTemplateFormatVersion", StringComparison.Ordinal)
+            || (text.Contains("AWS::", StringComparison.Ordinal) && GetResourceTypeRegex().IsMatch(text));
+        if (!isCloudFormation)
+        {
+            return false;
+        }
+
+        return TextLines.HasTopLevelKey(text, "Resources") || text.Contains("\"Resources\"", StringComparison.Ordinal);
+    }
 
     /// <summary>
     /// Returns a root for every template. Nested templates are recognized later, when their parent is evaluated.
     /// </summary>
     public IEnumerable<CloudRootModule> FindRoots()
     {
-        var parameterFilesByTemplate = reading
+        var candidatePaths = reading
             .Files.Paths.Where(path =>
                 files.Count > 0 && (ManifestFileExtensions.IsJson(path) || ManifestFileExtensions.IsYaml(path))
             )
-            .Except(_templatePaths)
+            .Except(_templatePaths);
+        var parameterFilesByTemplate = candidatePaths
             .Select(reading.Files.Open)
             .OfType<ManifestFile>()
             .Where(IsParameterFile)
@@ -113,21 +122,44 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
         return CloudRootModule.FindNearest(preferred.Select(f => f.Path), path => path, parameterFile.Path);
     }
 
-    private static IEnumerable<ParameterSet> ReadSamYamlOverrides(ManifestFile? file) =>
-        from environment in file?.Yaml.Documents.SelectMany(d => d.Entries) ?? []
-        from command in environment.Value.Entries
-        let overrides = command.Value.Find("parameters", "parameter_overrides")
-        where command.Key is "deploy" or "global" && overrides is not null
-        select CreateSamParameterSet(
-            environment.Key,
-            overrides.Text ?? string.Join(' ', overrides.Items.Select(item => item.Text)),
-            overrides.At
-        );
+    private static IEnumerable<ParameterSet> ReadSamYamlOverrides(ManifestFile? file)
+    {
+        if (file is null)
+        {
+            yield break;
+        }
 
-    private static IEnumerable<ParameterSet> ReadSamTomlOverrides(ManifestFile? file) =>
-        from match in file is null ? [] : GetSamOverridesRegex().Matches(file.Text).ToArray()
-        let at = new SourcePosition(file!.Path, 1 + file.Text.AsSpan(0, match.Groups["text"].Index).Count('\n'))
-        select CreateSamParameterSet(match.Groups["variant"].Value, match.Groups["text"].Value, at);
+        foreach (var environment in file.Yaml.Documents.SelectMany(d => d.Entries))
+        {
+            foreach (var command in environment.Value.Entries.Where(e => e.Key is "deploy" or "global"))
+            {
+                if (command.Value.Find("parameters", "parameter_overrides") is { } overrides)
+                {
+                    var text = overrides.Text ?? string.Join(' ', overrides.Items.Select(item => item.Text));
+                    yield return CreateSamParameterSet(environment.Key, text, overrides.At);
+                }
+            }
+        }
+    }
+
+    private static IEnumerable<ParameterSet> ReadSamTomlOverrides(ManifestFile? file)
+    {
+        if (file is null)
+        {
+            yield break;
+        }
+
+        foreach (Match match in GetSamOverridesRegex().Matches(file.Text))
+        {
+            var overrides = match.Groups["text"];
+            var line = 1 + file.Text.AsSpan(0, overrides.Index).Count('\n');
+            yield return CreateSamParameterSet(
+                match.Groups["variant"].Value,
+                overrides.Value,
+                new SourcePosition(file.Path, line)
+            );
+        }
+    }
 
     private static ParameterSet CreateSamParameterSet(string environment, string overrides, SourcePosition at) =>
         new(environment == "default" ? null : environment)

@@ -117,12 +117,17 @@ internal sealed partial class CloudFormationStack
             return name;
         }
 
-        return GetPlaceholderRegex()
-            .Replace(name, match =>
-                scope.Find(match.Groups[2].Value)?.Text is { } item
-                    ? string.Concat(item.Where(c => match.Value[0] == '$' || char.IsAsciiLetterOrDigit(c)))
-                    : match.Value
-            );
+        return GetPlaceholderRegex().Replace(name, Substitute);
+
+        string Substitute(Match match)
+        {
+            if (scope.Find(match.Groups[2].Value)?.Text is not { } item)
+            {
+                return match.Value;
+            }
+
+            return match.Value[0] == '$' ? item : string.Concat(item.Where(char.IsAsciiLetterOrDigit));
+        }
     }
 
     private void DeclareResource(TemplateEntry resource, UnknownValueInfo? existence)
@@ -376,15 +381,19 @@ internal sealed partial class CloudFormationStack
         {
             "Join" => _evaluation.Join(args[0].AsString, args[1].AsList),
             "Select" => args[1].AsList[args[0].AsInt32],
-            "FindInMap" => _template.Find("Mappings", args[0].AsString, args[1].AsString, args[2].AsString) is { } found
-                ? Evaluate(found, null)
-                : args[3]["DefaultValue"],
+            "FindInMap" => EvaluateFindInMap(args),
             "Cidr" => EvaluateCidr(args),
             "Contains" => args[0].AsList.Exists(item => item.Text == args[1].Text),
             "EachMemberEquals" => args[0].AsList.TrueForAll(item => item.Text == args[1].Text),
             "EachMemberIn" => !args[0].AsList.ExceptBy(args[1].AsList.Select(item => item.Text), item => item.Text).Any(),
             _ => null,
         };
+
+    private Value EvaluateFindInMap(Value[] args)
+    {
+        var found = _template.Find("Mappings", args[0].AsString, args[1].AsString, args[2].AsString);
+        return found is null ? args[3]["DefaultValue"] : Evaluate(found, scope: null);
+    }
 
     /// <summary>
     /// Evaluates <c>Fn::Cidr</c>, whose arguments are a block, a subnet count and the host bits of each subnet.

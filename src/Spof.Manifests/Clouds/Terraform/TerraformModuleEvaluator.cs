@@ -186,10 +186,18 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
             : Context.CreateMissingInput("the value", "terraform.workspace", null);
 
     /// <summary>Returns an undeclared output of a modeled module as an attribute of the module's first resource.</summary>
-    private Value GetModeledOutput(string name) =>
-        _call.ModuleBody.GetBlocks("resource").FirstOrDefault() is { } mainResource
-            ? Symbols.GetResourceAttribute(GetResourceKey(string.Join('.', mainResource.Labels)), name)
-            : Symbols.GetOrCreateUnknown(GetResourceKey(name), "it is an output of a module that is not in the scanned files");
+    private Value GetModeledOutput(string name)
+    {
+        if (_call.ModuleBody.GetBlocks("resource").FirstOrDefault() is not { } mainResource)
+        {
+            return Symbols.GetOrCreateUnknown(
+                GetResourceKey(name),
+                "it is an output of a module that is not in the scanned files"
+            );
+        }
+
+        return Symbols.GetResourceAttribute(GetResourceKey(string.Join('.', mainResource.Labels)), name);
+    }
 
     /// <summary>Declares the names that a top-level block defines, without evaluating them.</summary>
     private void RegisterBlock(HclBlock block)

@@ -145,54 +145,70 @@ internal static partial class ArgoCdReader
     private static string[] FindPlainManifests(string folder, Value options, RenderContext rendering)
     {
         var files = rendering.Files;
-        string[] paths =
-        [
-            .. files
-                .GetPathsInFolder(folder)
-                .Where(path =>
-                    ManifestFileExtensions.IsYaml(path)
-                    && (options["recurse"].Data is true || RepositoryPath.GetFolder(path) == folder)
-                ),
-        ];
-        return
-            options["include"].DefaultIfNull(options["exclude"]).IsNull
-            && new WorkloadSet(paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? []), rendering.Operators).Count > 0
-            ? [.. paths.Select(path => path[RepositoryPath.Join(folder, "").Length..])]
-            : [];
+        string[] paths = [.. files.GetPathsInFolder(folder).Where(IsManifest)];
+        var hasPatterns = !options["include"].DefaultIfNull(options["exclude"]).IsNull;
+        if (hasPatterns)
+        {
+            return [];
+        }
+
+        var documents = paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? []);
+        if (new WorkloadSet(documents, rendering.Operators).Count == 0)
+        {
+            return [];
+        }
+
+        var prefixLength = RepositoryPath.Join(folder, "").Length;
+        return [.. paths.Select(path => path[prefixLength..])];
+
+        bool IsManifest(string path) =>
+            ManifestFileExtensions.IsYaml(path) && (options["recurse"].Data is true || RepositoryPath.GetFolder(path) == folder);
     }
 
     /// <summary>Reads the Helm values of a source from its files, inline values and parameters.</summary>
     private static Value ReadHelmValues(Value helm, string? folder, RenderContext rendering)
     {
+        var requiresAllFiles = helm["ignoreMissingValueFiles"].Data is not true && folder is not null;
         var paths = helm["valueFiles"]
             .Items.Select(ResolvePath)
             .SelectMany(ExpandGlob)
-            .Where(f =>
-                rendering.Files.Contains(f.Text ?? "") || (helm["ignoreMissingValueFiles"].Data is not true && folder is not null)
-            );
-        var values = HelmValues.Merge([
-            rendering.ReadValuesFiles("", paths),
-            .. helm["valuesObject"].IsNull
-                ? YamlValueConverter.Parse(helm["values"], rendering.Budget, isHelm: true)
-                : [helm["valuesObject"]],
-        ]);
-        helm["parameters"]
-            .Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
+            .Where(path => rendering.Files.Contains(path.Text ?? "") || requiresAllFiles);
+        var fileValues = rendering.ReadValuesFiles(folder: "", paths);
+        var inlineValues = helm["valuesObject"].IsNull
+            ? YamlValueConverter.Parse(helm["values"], rendering.Budget, isHelm: true)
+            : [helm["valuesObject"]];
+        var values = HelmValues.Merge([fileValues, .. inlineValues]);
+        foreach (var parameter in helm["parameters"].Items)
+        {
+            HelmValues.Set(values, parameter["name"].Text ?? "", parameter["value"], parameter["forceString"].Data is true);
+        }
+
         return values;
 
-        // A path that starts with a slash or with the name of another source is relative to the repository root.
-        Value ResolvePath(Value path) =>
-            path with
+        Value ResolvePath(Value path)
+        {
+            // A path that starts with a slash or with the name of another source is relative to the repository root.
+            if (path.Text is ['$' or '/', ..])
             {
-                Data = path.Text is ['$' or '/', ..]
-                    ? DeploymentSource.ResolveRepositoryPath(path.Text.Split('/', 2)[^1], rendering.Files)
-                    : RepositoryPath.Resolve(folder ?? "", path.Text ?? ""),
-            };
+                return path with { Data = DeploymentSource.ResolveRepositoryPath(path.Text.Split('/', 2)[^1], rendering.Files) };
+            }
 
-        IEnumerable<Value> ExpandGlob(Value path) =>
-            path.Text?.Contains('*') == true && GoRegex.ParseGlob(path.Text) is var glob
-                ? rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => path with { Data = p }).DefaultIfEmpty(path)
-                : [path];
+            return path with
+            {
+                Data = RepositoryPath.Resolve(folder ?? "", path.Text ?? ""),
+            };
+        }
+
+        IEnumerable<Value> ExpandGlob(Value path)
+        {
+            if (path.Text?.Contains('*') != true)
+            {
+                return [path];
+            }
+
+            var glob = GoRegex.ParseGlob(path.Text);
+            return rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => path with { Data = p }).DefaultIfEmpty(path);
+        }
     }
 
     private static IEnumerable<Value> GenerateApplications(Value applicationSet, RenderContext rendering) =>
@@ -308,25 +324,25 @@ internal static partial class ArgoCdReader
 
         if (generator["list"].IsNull && generator["git"].IsNull)
         {
+            var isError = canReferToScannedFiles && !generator.Entries.ContainsKey("pullRequest");
             rendering.Gaps.Add(
                 new Gap(
                     generator.At!,
                     "Argo CD: only the generators 'list', 'git' and 'matrix' are read, and 'clusters' if all clusters use the same source.",
-                    canReferToScannedFiles && !generator.Entries.ContainsKey("pullRequest") ? GapKind.Error : GapKind.Unread
+                    isError ? GapKind.Error : GapKind.Unread
                 )
             );
         }
 
         var folders = rendering.Files.Paths.SelectMany(p => RepositoryPath.GetAncestorFolders(p).Skip(1)).Distinct();
-        return generator["list"]
-            ["elements"]
-            .Items.Concat(FilterByGlobs(generator["git"]["directories"], folders).Select(CreatePathParameters))
-            .Concat(
-                from path in FilterByGlobs(generator["git"]["files"], rendering.Files.Paths)
-                from document in rendering.ReadDocuments(rendering.Open("", path))
-                from entry in document.Items.DefaultIfEmpty(document)
-                select HelmValues.Merge(entry, CreatePathParameters(RepositoryPath.GetFolder(path)))
-            );
+        var listParameters = generator["list"]["elements"].Items;
+        var folderParameters = FilterByGlobs(generator["git"]["directories"], folders).Select(CreatePathParameters);
+        var fileParameters =
+            from path in FilterByGlobs(generator["git"]["files"], rendering.Files.Paths)
+            from document in rendering.ReadDocuments(rendering.Open(folder: "", path))
+            from entry in document.Items.DefaultIfEmpty(document)
+            select HelmValues.Merge(entry, CreatePathParameters(RepositoryPath.GetFolder(path)));
+        return listParameters.Concat(folderParameters).Concat(fileParameters);
     }
 
     private static IEnumerable<string> FilterByGlobs(Value patterns, IEnumerable<string> paths)

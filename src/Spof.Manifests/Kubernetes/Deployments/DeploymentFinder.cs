@@ -145,19 +145,40 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         var deploymentsByOpenedPath = _deployments
             .SelectMany(d => d.Context.OpenedPaths, (d, path) => (d, path))
             .ToLookup(r => r.path, r => r.d);
-        return _deployments.FindAll(d =>
-            d.Root is not { Origin: DeploymentOrigin.Convention } root
-            || !deploymentsByOpenedPath[root.At.Path]
-                .Any(other =>
-                    other.Purpose <= root.Purpose
-                    && !IsIncludedOverlayAlsoDeployed(other.Folder, root.Folder)
-                    && (d == root || other.Root != root)
-                    && (
-                        other.Origin != DeploymentOrigin.Convention
-                        || (other.Folder != root.Folder && !root.Context.OpenedPaths.Contains(other.At.Path))
-                    )
-                )
-        );
+        return _deployments.FindAll(IsStandalone);
+
+        bool IsStandalone(RenderedDeployment deployment)
+        {
+            var root = deployment.Root;
+            if (root is not { Origin: DeploymentOrigin.Convention })
+            {
+                return true;
+            }
+
+            return !deploymentsByOpenedPath[root.At.Path].Any(includer => IsSupersededBy(deployment, includer));
+        }
+    }
+
+    /// <summary>Returns whether a deployment that opened the root file of another deployment replaces it.</summary>
+    private bool IsSupersededBy(RenderedDeployment deployment, RenderedDeployment includer)
+    {
+        var root = deployment.Root;
+        if (includer.Purpose > root.Purpose || IsIncludedOverlayAlsoDeployed(includer.Folder, root.Folder))
+        {
+            return false;
+        }
+
+        if (deployment != root && includer.Root == root)
+        {
+            return false;
+        }
+
+        if (includer.Origin != DeploymentOrigin.Convention)
+        {
+            return true;
+        }
+
+        return includer.Folder != root.Folder && !root.Context.OpenedPaths.Contains(includer.At.Path);
     }
 
     /// <summary>
@@ -210,25 +231,37 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
             .Paths.Where(p => KustomizeBuilder.IsKustomization(p) && !HelmChart.IsChartInternalFile(p, _files))
             .Select(path => (Path: path, Content: _files.Open(path)?.Yaml.Documents.FirstOrDefault()))
             .ToList();
-        var included = (
-            from one in all
-            from entry in KustomizeIncludeFields.SelectMany(field => one.Content?[field]?.Items ?? [])
-            let path = KustomizeBuilder.FindKustomizationFile(
-                RepositoryPath.Resolve(RepositoryPath.GetFolder(one.Path), entry.Text ?? ""),
-                _files
-            )
-            where
-                path is not null
-                && NonProductFolders.GetPurpose(one.Path) <= NonProductFolders.GetPurpose(path)
-                && !IsIncludedOverlayAlsoDeployed(RepositoryPath.GetFolder(one.Path), RepositoryPath.GetFolder(path))
-            select (path, IsOption: IsComponent(one.Content))
-        ).ToLookup(i => i.path, i => i.IsOption);
+        var inclusions =
+            from kustomization in all
+            from path in FindIncludedPaths(kustomization.Path, kustomization.Content)
+            select (Path: path, IsOption: IsComponent(kustomization.Content));
+        var included = inclusions.ToLookup(inclusion => inclusion.Path, inclusion => inclusion.IsOption);
         string[] overlays = [.. all.Where(k => !IsComponent(k.Content)).Select(k => k.Path)];
-        return overlays
-            .Where(path => !included.Contains(path))
-            .Concat(overlays.Where(path => !UsedPaths.Contains(path) && included[path].Contains(false)));
+        var notIncluded = overlays.Where(path => !included.Contains(path));
+
+        // This query must stay lazy, because rendering the earlier roots adds to UsedPaths.
+        var includedButUnused = overlays.Where(path => !UsedPaths.Contains(path) && included[path].Contains(false));
+        return notIncluded.Concat(includedButUnused);
 
         static bool IsComponent(YamlNode? content) => content?["kind"]?.Text == "Component";
+
+        IEnumerable<string> FindIncludedPaths(string includerPath, YamlNode? content)
+        {
+            var folder = RepositoryPath.GetFolder(includerPath);
+            foreach (var entry in KustomizeIncludeFields.SelectMany(field => content?[field]?.Items ?? []))
+            {
+                var path = KustomizeBuilder.FindKustomizationFile(RepositoryPath.Resolve(folder, entry.Text ?? ""), _files);
+                if (path is null || NonProductFolders.GetPurpose(includerPath) > NonProductFolders.GetPurpose(path))
+                {
+                    continue;
+                }
+
+                if (!IsIncludedOverlayAlsoDeployed(folder, RepositoryPath.GetFolder(path)))
+                {
+                    yield return path;
+                }
+            }
+        }
     }
 
     /// <summary>Renders each chart with its default values and with each additional values file.</summary>
@@ -320,30 +353,36 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
 
     private void RenderToolDeployments(Value item, IEnumerable<Value> siblings, RenderedDeployment? parent)
     {
-        if (
-            GetToolName(item["apiVersion"].Text, item.ObjectKind) is { } tool
-            && item.At is { } at
-            && parent?.AncestorsAndSelf.Any(d => d.At == at) != true
-            && !_visitedToolObjects.Exists(f =>
-                f.Item.At == at
-                && f.Parent?.Root == parent?.Root
-                && f.Parent?.Variant == parent?.Variant
-                && f.Item.HasSameData(item)
-            )
-        )
+        if (GetToolName(item["apiVersion"].Text, item.ObjectKind) is not { } tool || item.At is not { } at)
         {
-            _visitedToolObjects.Add((item, parent));
-            RenderToolDeployments(tool, at, parent, rendering => item.ObjectKind switch
-                {
-                    "HelmRelease" => [new FluxReader(item, siblings, _configMapsAndSecrets, _files).CreateHelmDeployment()],
-                    "Kustomization" => new FluxReader(item, siblings, _configMapsAndSecrets, _files).CreateKustomizeDeployments(
-                        rendering
-                    ),
-                    "Config" => SkaffoldReader.FindDeployments(item, rendering),
-                    _ => ArgoCdReader.FindDeployments(item, rendering),
-                });
+            return;
         }
+
+        var isCircular = parent?.AncestorsAndSelf.Any(d => d.At == at) == true;
+        if (isCircular || IsToolObjectVisited(item, parent))
+        {
+            return;
+        }
+
+        _visitedToolObjects.Add((item, parent));
+        RenderToolDeployments(tool, at, parent, rendering => item.ObjectKind switch
+            {
+                "HelmRelease" => [CreateFluxReader().CreateHelmDeployment()],
+                "Kustomization" => CreateFluxReader().CreateKustomizeDeployments(rendering),
+                "Config" => SkaffoldReader.FindDeployments(item, rendering),
+                _ => ArgoCdReader.FindDeployments(item, rendering),
+            });
+
+        FluxReader CreateFluxReader() => new(item, siblings, _configMapsAndSecrets, _files);
     }
+
+    private bool IsToolObjectVisited(Value item, RenderedDeployment? parent) =>
+        _visitedToolObjects.Exists(visited =>
+            visited.Item.At == item.At
+            && visited.Parent?.Root == parent?.Root
+            && visited.Parent?.Variant == parent?.Variant
+            && visited.Item.HasSameData(item)
+        );
 
     /// <summary>Renders the deployments that a tool selects, and returns the paths that were read to select them.</summary>
     private HashSet<string> RenderToolDeployments(

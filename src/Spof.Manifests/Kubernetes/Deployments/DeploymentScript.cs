@@ -95,19 +95,31 @@ internal sealed partial class DeploymentScript
         IEnumerable<string> candidates
     )
     {
-        return EnumerateAssignments(word, resolution).SelectMany(FindMatches).Take(MaxResolutions).ToList() is [_, ..] found
-            ? found
-            : [.. FindMatches(resolution).Take(MaxResolutions)];
+        var matches = EnumerateAssignments(word, resolution).SelectMany(FindMatches).Take(MaxResolutions).ToList();
+        if (matches.Count > 0)
+        {
+            return matches;
+        }
 
-        IEnumerable<ScriptPathResolution> FindMatches(ScriptPathResolution form) =>
-            ExpandVariables(word, form).Replace('\\', '/') is var path && path.Contains('$')
-                ? MatchWildcardPath(word, path, form, candidates)
-                : new[] { File.Folder, "" }
-                    .Select(start => RepositoryPath.Resolve(start, path))
-                    .OfType<string>()
-                    .Where(isValidPath)
-                    .Take(1)
-                    .Select(candidate => form with { PathsByArgument = form.PathsByArgument.SetItem(word, candidate) });
+        return [.. FindMatches(resolution).Take(MaxResolutions)];
+
+        IEnumerable<ScriptPathResolution> FindMatches(ScriptPathResolution form)
+        {
+            var path = ExpandVariables(word, form).Replace('\\', '/');
+            if (path.Contains('$'))
+            {
+                return MatchWildcardPath(word, path, form, candidates);
+            }
+
+            string[] baseFolders = [File.Folder, ""];
+            var validPaths = baseFolders
+                .Select(folder => RepositoryPath.Resolve(folder, path))
+                .OfType<string>()
+                .Where(isValidPath);
+            return validPaths
+                .Take(1)
+                .Select(candidate => form with { PathsByArgument = form.PathsByArgument.SetItem(word, candidate) });
+        }
     }
 
     private static bool HasOnlyVariables(string path) =>
@@ -123,33 +135,47 @@ internal sealed partial class DeploymentScript
     )
     {
         var segments = path.Split('/').Where(step => step is not ("" or ".")).ToList();
-        var folderVariable =
-            segments is [var first, _, ..] && VariableRegex().Match(first) is var match && match.Length == first.Length
-                ? match.Groups["name"].Value
-                : null;
-        var parts = VariableRegex()
-            .Split(string.Join('/', segments.Skip(Math.Max(folderVariable is null ? 0 : 1, segments.LastIndexOf("..") + 1))));
+        var folderVariable = FindLeadingFolderVariable(segments);
+        var firstMatchedSegment = Math.Max(folderVariable is null ? 0 : 1, segments.LastIndexOf("..") + 1);
+
+        // Literal text is at the even indexes, and variable names are at the odd ones.
+        var parts = VariableRegex().Split(string.Join('/', segments.Skip(firstMatchedSegment)));
         if (HasOnlyVariables(path) || parts.Length > MaxVariables * 2 || path.Length > MaxPathLength)
         {
             return [];
         }
 
-        var pattern = new Regex(
-            $"^(?:(.*)/)?{string.Concat(parts.Select((part, i) => i % 2 == 0 ? Regex.Escape(part) : "([^/]+)"))}$",
-            RegexOptions.NonBacktracking
-        );
-        return from place in candidates
-            let groups = pattern.Match(place).Groups
-            where groups[0].Success
-            let variables = resolution.Variables.SetItems(
-                parts.Where((_, i) => i % 2 == 1).Select((name, i) => KeyValuePair.Create(name, groups[i + 2].Value))
-            )
-            select new ScriptPathResolution(
-                folderVariable is null || segments.Contains("..")
-                    ? variables
-                    : variables.SetItem(folderVariable, "./" + groups[1].Value),
-                resolution.PathsByArgument.SetItem(word, place)
+        var suffixPattern = string.Concat(parts.Select((part, i) => i % 2 == 0 ? Regex.Escape(part) : "([^/]+)"));
+        var pattern = new Regex($"^(?:(.*)/)?{suffixPattern}$", RegexOptions.NonBacktracking);
+        return from candidate in candidates
+            let match = pattern.Match(candidate)
+            where match.Success
+            select CreateResolution(candidate, match.Groups);
+
+        ScriptPathResolution CreateResolution(string candidate, GroupCollection groups)
+        {
+            var names = parts.Where((_, i) => i % 2 == 1);
+            var variables = resolution.Variables.SetItems(
+                names.Select((name, i) => KeyValuePair.Create(name, groups[i + 2].Value))
             );
+            if (folderVariable is not null && !segments.Contains(".."))
+            {
+                variables = variables.SetItem(folderVariable, "./" + groups[1].Value);
+            }
+
+            return new ScriptPathResolution(variables, resolution.PathsByArgument.SetItem(word, candidate));
+        }
+    }
+
+    private static string? FindLeadingFolderVariable(List<string> segments)
+    {
+        if (segments is not [var first, _, ..])
+        {
+            return null;
+        }
+
+        var match = VariableRegex().Match(first);
+        return match.Length == first.Length ? match.Groups["name"].Value : null;
     }
 
     /// <summary>
@@ -165,14 +191,17 @@ internal sealed partial class DeploymentScript
 
         return combinations;
 
-        IEnumerable<ScriptPathResolution> AssignNextVariable(ScriptPathResolution combination) =>
-            VariableRegex()
-                .Matches(ExpandVariables(word, combination))
-                .Select(m => m.Groups["name"].Value)
-                .FirstOrDefault(n => _assignedValues.Contains(n) && !combination.Variables.ContainsKey(n))
-                is { } name
-                ? _assignedValues[name].Select(value => combination with { Variables = combination.Variables.Add(name, value) })
-                : [combination];
+        IEnumerable<ScriptPathResolution> AssignNextVariable(ScriptPathResolution combination)
+        {
+            var names = VariableRegex().Matches(ExpandVariables(word, combination)).Select(match => match.Groups["name"].Value);
+            var next = names.FirstOrDefault(name => _assignedValues.Contains(name) && !combination.Variables.ContainsKey(name));
+            if (next is null)
+            {
+                return [combination];
+            }
+
+            return _assignedValues[next].Select(value => combination with { Variables = combination.Variables.Add(next, value) });
+        }
     }
 
     [GeneratedRegex(@"\$\{\{\s*(?:env\.|variables\.)?(?<name>[^{}\n]*)\}\}|\$\((?!helm )(?<name>[^()\n]*)\)")]

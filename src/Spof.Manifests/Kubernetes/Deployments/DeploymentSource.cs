@@ -60,16 +60,22 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
     /// </returns>
     public static string? FindPublishedChartFolder(Value name, ScannedFiles tree)
     {
+        if (name.IsNull)
+        {
+            return null;
+        }
+
         var folders =
             from path in tree.Paths
-            where
-                !name.IsNull
-                && RepositoryPath.GetFileName(path) == HelmChart.FileName
-                && !HelmChart.IsChartInternalFile(path, tree)
+            where RepositoryPath.GetFileName(path) == HelmChart.FileName && !HelmChart.IsChartInternalFile(path, tree)
             from chart in tree.Open(path)?.Yaml.Documents ?? []
-            where chart["name"]?.Text == name.Text && !(chart["dependencies"]?.Items ?? []).Any(d => d["name"]?.Text == name.Text)
+            where HasName(chart) && !IsWrapper(chart)
             select RepositoryPath.GetFolder(path);
         return folders.ToList() is [var only] ? only : null;
+
+        bool HasName(YamlNode node) => node["name"]?.Text == name.Text;
+
+        bool IsWrapper(YamlNode chart) => (chart["dependencies"]?.Items ?? []).Any(HasName);
     }
 
     /// <summary>Resolves a repository-relative path to a scanned file or folder. Returns null if there is no match.</summary>

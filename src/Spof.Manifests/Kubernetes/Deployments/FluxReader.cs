@@ -121,16 +121,18 @@ internal sealed partial class FluxReader(
         var referencedValues = _spec["valuesFrom"]
             .Items.Select(r => (Path: r["targetPath"].Text, Text: ReadReferencedText(r)))
             .ToList();
-        var values = HelmValues.Merge([
-            fileValues,
-            .. referencedValues
-                .Where(t => t.Path is null)
-                .SelectMany(t => YamlValueConverter.Parse(t.Text, rendering.Budget, isHelm: true)),
-            _spec["values"],
-        ]);
-        referencedValues
-            .FindAll(t => t is { Path: not null, Text.IsNull: false })
-            .ForEach(t => HelmValues.Set(values, t.Path!, t.Text));
+        var referencedDocuments = referencedValues
+            .Where(referenced => referenced.Path is null)
+            .SelectMany(referenced => YamlValueConverter.Parse(referenced.Text, rendering.Budget, isHelm: true));
+        var values = HelmValues.Merge([fileValues, .. referencedDocuments, _spec["values"]]);
+        foreach (var (path, text) in referencedValues)
+        {
+            if (path is not null && !text.IsNull)
+            {
+                HelmValues.Set(values, path, text);
+            }
+        }
+
         return values;
 
         Value ReadReferencedText(Value reference)
@@ -146,17 +148,25 @@ internal sealed partial class FluxReader(
             return text.DefaultIfNull(fallback);
         }
 
-        // If other values are present, a Secret is assumed to contain only passwords.
-        bool CanContainReplicaCounts(Value reference) =>
-            reference["targetPath"].IsNull
-            && (
-                reference.ObjectKind != "Secret"
-                || !(
-                    fileValues.IsTruthy()
-                    || _spec["values"].IsTruthy()
-                    || _spec["valuesFrom"].Items.Exists(r => r.ObjectKind != "Secret")
-                )
-            );
+        bool CanContainReplicaCounts(Value reference)
+        {
+            if (!reference["targetPath"].IsNull)
+            {
+                return false;
+            }
+
+            if (reference.ObjectKind != "Secret")
+            {
+                return true;
+            }
+
+            // If other values are present, a Secret is assumed to contain only passwords.
+            var hasOtherValues =
+                fileValues.IsTruthy()
+                || _spec["values"].IsTruthy()
+                || _spec["valuesFrom"].Items.Exists(r => r.ObjectKind != "Secret");
+            return !hasOtherValues;
+        }
     }
 
     /// <summary>
@@ -165,22 +175,30 @@ internal sealed partial class FluxReader(
     /// </summary>
     private Value FindReferencedObject(Value reference)
     {
-        var (name, ownPath) = (reference["name"].Text, item.At!.Path);
+        var name = reference["name"].Text;
+        var ownPath = item.At!.Path;
         var nearest = configMapsAndSecrets
-            .Where(node =>
-                node["kind"]?.Text == reference.ObjectKind
-                && node.Find("metadata", "name")?.Text == name
-                && (
-                    EnvironmentNames.FindEnvironmentName(node.At.Path, "") is not { } environment
-                    || EnvironmentNames.AreEquivalent(environment, EnvironmentNames.FindEnvironmentName(ownPath, "") ?? "")
-                )
-            )
+            .Where(node => node["kind"]?.Text == reference.ObjectKind && node.Find("metadata", "name")?.Text == name)
+            .Where(node => !BelongsToOtherEnvironment(node.At.Path, ownPath))
             .GroupBy(node => node.At.Path.Split('/').AsSpan().CommonPrefixLength(ownPath.Split('/')))
             .MaxBy(group => group.Key)
             ?.ToList();
-        return siblings
-            .Concat(nearest is [var only] ? [YamlValueConverter.Default.ToValue(only)] : [])
-            .FirstOrDefault(o => o.ObjectKind == reference.ObjectKind && o.Name == name && o["sops"].IsNull, Value.Null);
+        var candidates = nearest is [var only] ? siblings.Append(YamlValueConverter.Default.ToValue(only)) : siblings;
+        return candidates.FirstOrDefault(
+            o => o.ObjectKind == reference.ObjectKind && o.Name == name && o["sops"].IsNull,
+            Value.Null
+        );
+    }
+
+    private static bool BelongsToOtherEnvironment(string path, string ownPath)
+    {
+        if (EnvironmentNames.FindEnvironmentName(path, requestedEnvironment: "") is not { } environment)
+        {
+            return false;
+        }
+
+        var ownEnvironment = EnvironmentNames.FindEnvironmentName(ownPath, requestedEnvironment: "") ?? "";
+        return !EnvironmentNames.AreEquivalent(environment, ownEnvironment);
     }
 
     private Value ReadReferencedData(Value reference, RenderContext rendering, GapKind missingGapKind = GapKind.Unread)

@@ -51,12 +51,17 @@ internal static class HelmCommandReader
 
     public static IEnumerable<(DeploymentSource Deployment, SourcePosition At)> FindDeployments(ScannedFiles files) =>
         from script in DeploymentScript.FindContaining(files, "helm")
-        from command in script
-            .Commands.Where(c => c.Words is ["helm", ..])
-            .Select(c => (Words: c.Words.Skip(1), c.At))
-            .Concat(FindHelmDeployTasks(script.File))
+        from command in FindHelmCommands(script)
         from deployment in CreateDeployments(command.Words, command.At, script, files)
         select (deployment, command.At);
+
+    private static IEnumerable<(IEnumerable<string> Words, SourcePosition At)> FindHelmCommands(DeploymentScript script)
+    {
+        var commands = script
+            .Commands.Where(command => command.Words is ["helm", ..])
+            .Select(command => (Words: command.Words.Skip(1), command.At));
+        return commands.Concat(FindHelmDeployTasks(script.File));
+    }
 
     /// <summary>Converts each Azure Pipelines <c>HelmDeploy</c> task to the arguments of the command that it runs.</summary>
     private static List<(IEnumerable<string> Words, SourcePosition At)> FindHelmDeployTasks(ManifestFile file)
@@ -115,24 +120,29 @@ internal static class HelmCommandReader
         ScannedFiles files
     )
     {
-        string[] words =
-        [
-            .. arguments.SelectMany(word =>
-                word.Split('=', 2) is [var option, _] pair && OptionsWithValue.Contains(option) ? pair : [word]
-            ),
-        ];
+        string[] words = [.. arguments.SelectMany(SplitOptionAndValue)];
         var parsedArguments = words
             .Prepend("")
             .Zip(words, (before, word) => (Option: OptionsWithValue.Contains(before) ? before : "", Word: word))
             .Where(w => !w.Word.StartsWith('-'))
             .ToList();
         var valuesFiles = GetOptionValues("-f", "--values").SelectMany(list => list.Split(',')).ToList();
-        if (
-            GetOptionValues("") is not ["install" or "upgrade", var name, var chart, .. var extraArguments]
-            || !extraArguments.TrueForAll(word => word.StartsWith('$'))
-            || (valuesFiles.Count == 0 && !TargetsEnvironment(name))
-            || words.Any(w => w.Split('=')[0] is "--dry-run" or "--reuse-values")
-        )
+        if (GetOptionValues("") is not ["install" or "upgrade", var name, var chart, .. var extraArguments])
+        {
+            return [];
+        }
+
+        if (!extraArguments.TrueForAll(word => word.StartsWith('$')))
+        {
+            return [];
+        }
+
+        if (valuesFiles.Count == 0 && !TargetsEnvironment(name))
+        {
+            return [];
+        }
+
+        if (words.Any(word => word.Split('=')[0] is "--dry-run" or "--reuse-values"))
         {
             return [];
         }
@@ -145,20 +155,23 @@ internal static class HelmCommandReader
 
         DeploymentSource CreateDeployment(ScriptPathResolution resolution, List<Gap> gaps)
         {
-            var (folder, release) = (resolution.PathsByArgument[chart], DeploymentScript.ExpandVariables(name, resolution));
+            var folder = resolution.PathsByArgument[chart];
+            var release = DeploymentScript.ExpandVariables(name, resolution);
             var values = valuesFiles.Select(word => resolution.PathsByArgument.GetValueOrDefault(word)).OfType<string>().ToList();
             var ns = GetOptionValues("-n", "--namespace")
                 .Select(word => DeploymentScript.ExpandVariables(word, resolution))
                 .LastOrDefault(word => !word.Contains('$'));
-            return DeploymentSource.FromChart(folder, new(chart, at), rendering =>
+            var deployment = DeploymentSource.FromChart(folder, new(chart, at), rendering =>
             {
                 rendering.Gaps.AddRange(gaps);
-                return new(
-                    release.Contains('$') ? new HelmChart(folder, rendering).Name.ToLowerInvariant() : release,
-                    ns,
-                    ApplySetOptions(rendering.ReadValuesFiles("", values.Select(v => (Value)v)))
-                );
-            }) with { EnvironmentHints = [.. Enumerable.Reverse(values), DeploymentScript.MaskVariables(release), ns] };
+                var releaseName = release.Contains('$') ? new HelmChart(folder, rendering).Name.ToLowerInvariant() : release;
+                var fileValues = rendering.ReadValuesFiles(folder: "", values.Select(path => (Value)path));
+                return new(releaseName, ns, ApplySetOptions(fileValues));
+            });
+            return deployment with
+            {
+                EnvironmentHints = [.. Enumerable.Reverse(values), DeploymentScript.MaskVariables(release), ns],
+            };
         }
 
         IEnumerable<Gap> FindGaps(ScriptPathResolution resolution)
@@ -208,32 +221,31 @@ internal static class HelmCommandReader
         List<string> GetOptionValues(params string[] options) =>
             [.. parsedArguments.Where(g => options.Contains(g.Option)).Select(g => g.Word)];
 
-        bool TargetsEnvironment(string release) =>
-            EnvironmentNames.FindEnvironmentName(
-                DeploymentScript.MaskVariables(string.Join('/', [at.Path, release, .. GetOptionValues("-n", "--namespace")])),
-                "Production"
-            )
-                is not null
-            || (
-                GetOptionValues(HelmValues.SetOptionNames).Count > 0
-                && RepositoryPath.GetFileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase)
-            );
+        bool TargetsEnvironment(string release)
+        {
+            var names = string.Join('/', [at.Path, release, .. GetOptionValues("-n", "--namespace")]);
+            if (EnvironmentNames.FindEnvironmentName(DeploymentScript.MaskVariables(names), "Production") is not null)
+            {
+                return true;
+            }
 
-        Value ApplySetOptions(Value all) =>
-            HelmValues
-                .SetOptionNames.SelectMany(
-                    option => GetOptionValues(option).Where(word => !word.StartsWith('$')),
-                    (option, word) => (option, word)
-                )
-                .Aggregate(all, (sum, next) =>
-                    HelmValues.ApplySetOption(
-                        sum,
-                        next.option,
-                        DeploymentScript.MaskVariables(next.word).Replace("\\\"", "\"", StringComparison.Ordinal),
-                        _ => UnknownValueInfo.PlaceholderText
-                    )
-                )
-                .Copy(AttributeToCommand);
+            return GetOptionValues(HelmValues.SetOptionNames).Count > 0
+                && RepositoryPath.GetFileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase);
+        }
+
+        Value ApplySetOptions(Value values)
+        {
+            foreach (var option in HelmValues.SetOptionNames)
+            {
+                foreach (var word in GetOptionValues(option).Where(word => !word.StartsWith('$')))
+                {
+                    var assignments = DeploymentScript.MaskVariables(word).Replace("\\\"", "\"", StringComparison.Ordinal);
+                    values = HelmValues.ApplySetOption(values, option, assignments, _ => UnknownValueInfo.PlaceholderText);
+                }
+            }
+
+            return values.Copy(AttributeToCommand);
+        }
 
         // A value without a source position was set by this command.
         Value AttributeToCommand(Value value)
@@ -243,13 +255,22 @@ internal static class HelmCommandReader
                 return value;
             }
 
-            return value.Text?.Contains('$') == true
-                ? new(UnknownValueInfo.PlaceholderText, at) { Unknown = new("a script sets it") }
-                : value with
-                {
-                    At = at,
-                };
+            if (value.Text?.Contains('$') == true)
+            {
+                return new(UnknownValueInfo.PlaceholderText, at) { Unknown = new("a script sets it") };
+            }
+
+            return value with
+            {
+                At = at,
+            };
         }
+    }
+
+    private static string[] SplitOptionAndValue(string word)
+    {
+        var parts = word.Split('=', 2);
+        return parts is [var option, _] && OptionsWithValue.Contains(option) ? parts : [word];
     }
 
     /// <summary>Returns each possible resolution of the chart path and of the values files that can be found.</summary>
@@ -297,36 +318,47 @@ internal static class HelmCommandReader
             );
         }
 
-        List<ScriptPathResolution> ResolveValuesFiles(List<ScriptPathResolution> start) =>
-            values
-                .Take(MaxValuesFiles)
-                .Aggregate(start, (all, word) =>
-                    [
-                        .. all.SelectMany(known =>
-                                known.PathsByArgument.ContainsKey(word)
-                                    ? [known]
-                                    : script
-                                        .ResolvePath(word, known, files.Contains, GetCandidateValuesFiles(known))
-                                        .DefaultIfEmpty(known)
-                            )
-                            .Take(DeploymentScript.MaxResolutions),
-                    ]
-                );
+        List<ScriptPathResolution> ResolveValuesFiles(List<ScriptPathResolution> current)
+        {
+            foreach (var word in values.Take(MaxValuesFiles))
+            {
+                current = [.. current.SelectMany(known => ResolveValuesFile(word, known)).Take(DeploymentScript.MaxResolutions)];
+            }
 
-        // A chart's own values.yaml is excluded: "$TEMP/values.yaml" does not refer to the defaults.
+            return current;
+        }
+
+        IEnumerable<ScriptPathResolution> ResolveValuesFile(string word, ScriptPathResolution known)
+        {
+            if (known.PathsByArgument.ContainsKey(word))
+            {
+                return [known];
+            }
+
+            return script.ResolvePath(word, known, files.Contains, GetCandidateValuesFiles(known)).DefaultIfEmpty(known);
+        }
+
         IEnumerable<string> GetCandidateValuesFiles(ScriptPathResolution known)
         {
-            var paths = files.Paths.Where(path =>
-                (ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path))
-                && !HelmChart.IsChartInternalFile(path, files)
-                && !(
-                    RepositoryPath.GetFileName(path) is "values.yaml" or "values.schema.json" or HelmChart.FileName
-                    && HelmChart.IsChartFolder(RepositoryPath.GetFolder(path), files)
-                )
-            );
+            var paths = files.Paths.Where(path => IsCandidateValuesFile(path, files));
             return known.PathsByArgument.TryGetValue(chart, out var folder)
                 ? HelmChart.ExcludeFilesOfOtherCharts(folder, paths, files)
                 : paths;
         }
+    }
+
+    private static bool IsCandidateValuesFile(string path, ScannedFiles files)
+    {
+        var isYamlOrJson = ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path);
+        if (!isYamlOrJson || HelmChart.IsChartInternalFile(path, files))
+        {
+            return false;
+        }
+
+        // A chart's own values.yaml is excluded: "$TEMP/values.yaml" does not refer to the defaults.
+        var isChartDefinitionFile =
+            RepositoryPath.GetFileName(path) is "values.yaml" or "values.schema.json" or HelmChart.FileName
+            && HelmChart.IsChartFolder(RepositoryPath.GetFolder(path), files);
+        return !isChartDefinitionFile;
     }
 }

@@ -40,23 +40,32 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
     {
         var state = EvaluateDocuments(environment).LastOrDefault(Value.Null);
         var context = CreateTemplateContext(environment, state);
-        return OpenNestedHelmfiles(environment, state)
-            .SelectMany(inner => inner.FindDeployments(environment))
-            .Concat(
-                from declaredRelease in state["releases"].Items
-                let release = ApplyInheritedTemplates(declaredRelease, state["templates"], 0)
-                where
-                    release["installed"].Data is not false
-                    && (release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTruthy())
-                select DeploymentSource.FromChart(
-                    RepositoryPath.Resolve(file.Folder, release["chart"].Text ?? ""),
-                    release["chart"],
-                    releaseContext => ReadRelease(release, context, releaseContext)
-                ) with
-                {
-                    Variant = environment == DefaultEnvironment ? null : environment,
-                }
+        var nestedDeployments = OpenNestedHelmfiles(environment, state).SelectMany(inner => inner.FindDeployments(environment));
+        var ownDeployments = state["releases"]
+            .Items.Select(release => ApplyInheritedTemplates(release, state["templates"], depth: 0))
+            .Where(IsInstalled)
+            .Select(CreateDeployment);
+        return nestedDeployments.Concat(ownDeployments);
+
+        bool IsInstalled(Value release)
+        {
+            if (release["installed"].Data is false)
+            {
+                return false;
+            }
+
+            return release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTruthy();
+        }
+
+        DeploymentSource CreateDeployment(Value release)
+        {
+            var chart = release["chart"];
+            var folder = RepositoryPath.Resolve(file.Folder, chart.Text ?? "");
+            var deployment = DeploymentSource.FromChart(folder, chart, releaseContext =>
+                ReadRelease(release, context, releaseContext)
             );
+            return deployment with { Variant = environment == DefaultEnvironment ? null : environment };
+        }
     }
 
     /// <summary>Opens the nested Helmfiles. A missing file is recorded as a gap and skipped.</summary>

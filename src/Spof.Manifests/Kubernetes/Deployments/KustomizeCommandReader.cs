@@ -15,13 +15,16 @@ internal static class KustomizeCommandReader
         from line in script.Commands.GroupBy(command => command.At, command => command.Words)
         where line.Any(IsApplyCommand)
         from word in line.SelectMany(GetOverlayArguments)
-        from reading in script.ResolvePath(
-            word,
-            ScriptPathResolution.Empty,
-            folder => KustomizeBuilder.FindKustomizationFile(folder, files) is not null,
-            files.Paths.Where(KustomizeBuilder.IsKustomization).Select(RepositoryPath.GetFolder)
-        )
-        select (DeploymentSource.FromOverlay(reading.PathsByArgument[word], line.Key), line.Key);
+        from resolution in ResolveOverlayPath(word, script, files)
+        select (DeploymentSource.FromOverlay(resolution.PathsByArgument[word], line.Key), line.Key);
+
+    private static List<ScriptPathResolution> ResolveOverlayPath(string word, DeploymentScript script, ScannedFiles files)
+    {
+        var overlayFolders = files.Paths.Where(KustomizeBuilder.IsKustomization).Select(RepositoryPath.GetFolder);
+        return script.ResolvePath(word, ScriptPathResolution.Empty, IsOverlayFolder, overlayFolders);
+
+        bool IsOverlayFolder(string folder) => KustomizeBuilder.FindKustomizationFile(folder, files) is not null;
+    }
 
     private static bool IsApplyCommand(string[] words) =>
         words is ["kubectl", ..]

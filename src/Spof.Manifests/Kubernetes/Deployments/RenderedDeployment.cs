@@ -104,14 +104,21 @@ internal sealed class RenderedDeployment
 
     /// <param name="other">The deployment to compare with.</param>
     /// <param name="ignoredKind">An object kind whose content may differ, or null.</param>
-    public bool HasSameObjectsAs(RenderedDeployment other, string? ignoredKind = null) =>
-        Objects.Count == other.Objects.Count
-        && Objects
-            .Zip(other.Objects)
-            .All(p =>
-                (ignoredKind is not null && p.First["kind"]?.Text == ignoredKind && p.Second["kind"]?.Text == ignoredKind)
-                || YamlValueConverter.Default.ToValue(p.First).HasSameData(YamlValueConverter.Default.ToValue(p.Second))
-            );
+    public bool HasSameObjectsAs(RenderedDeployment other, string? ignoredKind = null)
+    {
+        return Objects.Count == other.Objects.Count
+            && Objects.Zip(other.Objects).All(pair => AreEquivalent(pair.First, pair.Second));
+
+        bool AreEquivalent(YamlNode first, YamlNode second)
+        {
+            if (ignoredKind is not null && first["kind"]?.Text == ignoredKind && second["kind"]?.Text == ignoredKind)
+            {
+                return true;
+            }
+
+            return YamlValueConverter.Default.ToValue(first).HasSameData(YamlValueConverter.Default.ToValue(second));
+        }
+    }
 }
 
 /// <summary>Holds the workload names, files and images that show whether two sets of objects deploy the same workloads.</summary>

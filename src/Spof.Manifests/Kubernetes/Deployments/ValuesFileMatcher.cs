@@ -33,69 +33,73 @@ internal static partial class ValuesFileMatcher
         ManifestScanContext reading
     )
     {
+        if (charts.Length == 0)
+        {
+            yield break;
+        }
+
         var files = reading.Files;
         var keysByChart = charts.ToDictionary(
             chart => chart,
             chart => new Lazy<HashSet<string>>(() => GetChartKeys(chart, files))
         );
-        foreach (
-            var path in files.Paths.Where(p =>
-                charts.Length > 0
-                && CanBeValuesFile(p)
-                && !RepositoryPath.GetFileName(p).Contains("secret", StringComparison.Ordinal)
-                && !HelmChart.IsChartInternalFile(p, files)
-            )
-        )
+        foreach (var path in files.Paths.Where(path => CanBeVariantFile(path, files)))
         {
             var enclosingChart = RepositoryPath
                 .GetAncestorFolders(path)
                 .LastOrDefault(folder => HelmChart.IsChartFolder(folder, files));
             var name = path[RepositoryPath.Join(enclosingChart ?? "", "").Length..path.LastIndexOf('.')];
-            if (
-                enclosingChart is not null
-                && name.Split("values") is ["", [_, _, ..]] or [[.., '.' or '-' or '_'], ""]
-                && name.Split('/') is [_] or ["values", _]
-            )
+            if (enclosingChart is not null && IsNamedAsValuesFile(name))
             {
                 yield return (enclosingChart, path, GetVariantName(name));
+                continue;
             }
-            else if (
-                !used.Contains(path)
-                && (enclosingChart is null || !name.StartsWith("ci/", StringComparison.Ordinal))
-                && EnvironmentNames.FindEnvironmentName(name, reading.Environment) is { } environment
-                && EnvironmentNames.AreEquivalent(environment, reading.Environment)
-            )
+
+            var isChartTestFile = enclosingChart is not null && name.StartsWith("ci/", StringComparison.Ordinal);
+            if (used.Contains(path) || isChartTestFile || !IsNamedAfterEnvironment(name, reading.Environment))
             {
-                var matchingCharts = FindMatchingCharts(
-                    path,
-                    enclosingChart is null ? charts : [enclosingChart],
-                    chart => keysByChart.GetValueOrDefault(chart)?.Value ?? [],
-                    files
+                continue;
+            }
+
+            var matchingCharts = FindMatchingCharts(
+                path,
+                enclosingChart is null ? charts : [enclosingChart],
+                chart => keysByChart.GetValueOrDefault(chart)?.Value ?? [],
+                files
+            );
+            if (matchingCharts is [var chart])
+            {
+                var variant = name.Split('/')
+                    .Select(GetVariantName)
+                    .Last(step => EnvironmentNames.FindEnvironmentName(step, reading.Environment) is not null);
+                yield return (chart, path, variant);
+            }
+            else if (matchingCharts.Length > 1)
+            {
+                var gap = new Gap(
+                    new(path, 1),
+                    "Helm: this values file matches several charts and is not used; assign it under 'inputs.manifests.helm' in spof.yml."
                 );
-                reading.AddGaps(
-                    matchingCharts.Length > 1
-                        ?
-                        [
-                            new Gap(
-                                new(path, 1),
-                                "Helm: this values file matches several charts and is not used; assign it under 'inputs.manifests.helm' in spof.yml."
-                            ),
-                        ]
-                        : []
-                );
-                if (matchingCharts is [var chart])
-                {
-                    yield return (
-                        chart,
-                        path,
-                        name.Split('/')
-                            .Select(GetVariantName)
-                            .Last(step => EnvironmentNames.FindEnvironmentName(step, reading.Environment) is not null)
-                    );
-                }
+                reading.AddGaps([gap]);
             }
         }
     }
+
+    private static bool CanBeVariantFile(string path, ScannedFiles files) =>
+        CanBeValuesFile(path)
+        && !RepositoryPath.GetFileName(path).Contains("secret", StringComparison.Ordinal)
+        && !HelmChart.IsChartInternalFile(path, files);
+
+    /// <summary>Returns true for names such as <c>values-prod</c>, <c>prod.values</c> and <c>values/prod</c>.</summary>
+    private static bool IsNamedAsValuesFile(string name)
+    {
+        var hasValuesPrefixOrSuffix = name.Split("values") is ["", [_, _, ..]] or [[.., '.' or '-' or '_'], ""];
+        return hasValuesPrefixOrSuffix && name.Split('/') is [_] or ["values", _];
+    }
+
+    private static bool IsNamedAfterEnvironment(string name, string environment) =>
+        EnvironmentNames.FindEnvironmentName(name, environment) is { } found
+        && EnvironmentNames.AreEquivalent(found, environment);
 
     /// <summary>Returns the chart that contains a values file or, if there is none, the charts that match its keys.</summary>
     public static string[] FindChartsForFile(string path, string[] charts, ScannedFiles files) =>

@@ -115,15 +115,17 @@ internal sealed class VariantSelection
     /// <summary>
     /// For a chart that several services share, returns the variants that each run their own application image.
     /// </summary>
-    private static IEnumerable<RenderedDeployment> FindSeparateServices(IEnumerable<RenderedDeployment> chartVariants) =>
-        chartVariants
-            .Where(d =>
-                d.Variant is not null && d.Workloads.HasImageNotIn(chartVariants.Where(o => o != d).Select(o => o.Workloads))
-            )
-            .ToList()
-            is { Count: > 1 } several
-            ? several
-            : [];
+    private static List<RenderedDeployment> FindSeparateServices(IEnumerable<RenderedDeployment> chartVariants)
+    {
+        var services = chartVariants.Where(deployment => deployment.Variant is not null && HasOwnImage(deployment)).ToList();
+        return services.Count > 1 ? services : [];
+
+        bool HasOwnImage(RenderedDeployment deployment)
+        {
+            var otherWorkloads = chartVariants.Where(other => other != deployment).Select(other => other.Workloads);
+            return deployment.Workloads.HasImageNotIn(otherWorkloads);
+        }
+    }
 
     /// <summary>Adds each deployment to the first cluster that contains no alternative of it.</summary>
     private static List<List<RenderedDeployment>> GroupIntoClusters(IEnumerable<RenderedDeployment> deployments)
@@ -257,16 +259,7 @@ internal sealed class VariantSelection
             EnvironmentNames.FindEnvironmentName(folder.Key, _targetEnvironment) is { } name
             && EnvironmentNames.AreEquivalent(name, _targetEnvironment);
         var isBetter = isTargetEnvironment || SelectedDeployments.Sum(j => j.Workloads.Count) < workloads.Count;
-        if (
-            alternatives.TrueForAll(d =>
-                GetEnvironmentDistance(d) > DefaultVariantDistance
-                || (
-                    GetEnvironmentDistance(d) == DefaultVariantDistance
-                    && d.Origin == DeploymentOrigin.Convention
-                    && (isBetter || d.Gaps.Any(g => g.IsError))
-                )
-            )
-        )
+        if (alternatives.TrueForAll(LosesToPlainManifests))
         {
             SelectedDeployments.RemoveAll(alternatives.Contains);
             return;
@@ -275,25 +268,34 @@ internal sealed class VariantSelection
         // An application that only the plain manifests run is always analyzed. If it has its own files, they are analyzed
         // together with the rendered deployments.
         var renderedWorkloads = rendered.ConvertAll(d => d.Workloads);
-        var plainOnlyFiles = folder
-            .Where(f =>
-                new WorkloadSet(f.Yaml.Documents, _operators) is var fileWorkloads
-                && !alternatives.Exists(r => r.Workloads.SharesNameOrImageWith(fileWorkloads))
-            )
-            .ToHashSet();
-        var keepsPlainOnlyFiles = new WorkloadSet(plainOnlyFiles.SelectMany(f => f.Yaml.Documents), _operators).HasImageNotIn(
-            renderedWorkloads
-        );
+        var plainOnlyFiles = folder.Where(IsPlainOnly).ToHashSet();
+        var plainOnlyWorkloads = new WorkloadSet(plainOnlyFiles.SelectMany(f => f.Yaml.Documents), _operators);
+        var keepsPlainOnlyFiles = plainOnlyWorkloads.HasImageNotIn(renderedWorkloads);
         Files.RemoveAll(f => f.Folder == folder.Key && !(keepsPlainOnlyFiles && plainOnlyFiles.Contains(f)));
-        OtherClusters.Add(
-            new(folder.Key.Length == 0 ? "." : folder.Key, [.. folder], [])
+
+        var clusterName = folder.Key.Length == 0 ? "." : folder.Key;
+        var isVariant =
+            keepsPlainOnlyFiles
+            || !workloads.HasImageNotIn(renderedWorkloads)
+            || workloads.Names.IsSubsetOf(renderedWorkloads.SelectMany(k => k.Names));
+        OtherClusters.Add(new(clusterName, [.. folder], []) { IsVariant = isVariant });
+
+        bool LosesToPlainManifests(RenderedDeployment deployment)
+        {
+            var distance = GetEnvironmentDistance(deployment);
+            if (distance != DefaultVariantDistance)
             {
-                IsVariant =
-                    keepsPlainOnlyFiles
-                    || !workloads.HasImageNotIn(renderedWorkloads)
-                    || workloads.Names.IsSubsetOf(renderedWorkloads.SelectMany(k => k.Names)),
+                return distance > DefaultVariantDistance;
             }
-        );
+
+            return deployment.Origin == DeploymentOrigin.Convention && (isBetter || deployment.Gaps.Any(gap => gap.IsError));
+        }
+
+        bool IsPlainOnly(ManifestFile file)
+        {
+            var fileWorkloads = new WorkloadSet(file.Yaml.Documents, _operators);
+            return !alternatives.Exists(deployment => deployment.Workloads.SharesNameOrImageWith(fileWorkloads));
+        }
     }
 
     /// <summary>

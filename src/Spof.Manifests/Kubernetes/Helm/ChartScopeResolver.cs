@@ -35,16 +35,18 @@ internal sealed class ChartScopeResolver(EvaluationBudget budget)
             return scope;
         }
 
-        var (charts, listed) = (
-            depth < MaxDepth
-                ? chart.LoadSubcharts()
-                : throw new EvaluationException("the chart dependencies are circular", entry.At),
-            chart.Dependencies
-        );
+        if (depth >= MaxDepth)
+        {
+            throw new EvaluationException("the chart dependencies are circular", entry.At);
+        }
+
+        var charts = chart.LoadSubcharts();
+        var listed = chart.Dependencies;
+        var unlisted = charts
+            .Where(c => !listed.Exists(d => d["name"].Text == c.Name))
+            .Select(c => Value.CreateMap(("name", c.Name)));
         var children = listed
-            .Concat(
-                charts.Where(c => !listed.Exists(d => d["name"].Text == c.Name)).Select(c => Value.CreateMap(("name", c.Name)))
-            )
+            .Concat(unlisted)
             .Select(d => new ChartScope(charts.Find(c => c.Name == d["name"].Text), d, Value.Null, []))
             .ToList();
         foreach (var (key, defaultValue) in chart.ReadYamlMap("values.yaml").Entries)

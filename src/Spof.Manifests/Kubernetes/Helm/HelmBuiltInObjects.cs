@@ -102,18 +102,18 @@ internal static class HelmBuiltInObjects
     public static Value CreateChartMetadata(ChartScope scope, bool isRoot)
     {
         var metadata = scope.Chart!.Metadata;
-        return HelmValues.Merge(
-            CapitalizeKeys(metadata),
-            Value.CreateMap(
-                ("Name", scope.Name),
-                ("APIVersion", metadata["apiVersion"]),
-                ("Version", metadata["version"].Text ?? ""),
-                ("AppVersion", metadata["appVersion"].Text ?? ""),
-                ("IsRoot", isRoot),
-                ("Annotations", metadata["annotations"].Entries),
-                ("Dependencies", Value.CreateList(scope.Children.Select(c => CapitalizeKeys(c.Dependency))))
-            )
+        var capitalized = CapitalizeKeys(metadata);
+        var dependencies = Value.CreateList(scope.Children.Select(child => CapitalizeKeys(child.Dependency)));
+        var overrides = Value.CreateMap(
+            ("Name", scope.Name),
+            ("APIVersion", metadata["apiVersion"]),
+            ("Version", metadata["version"].Text ?? ""),
+            ("AppVersion", metadata["appVersion"].Text ?? ""),
+            ("IsRoot", isRoot),
+            ("Annotations", metadata["annotations"].Entries),
+            ("Dependencies", dependencies)
         );
+        return HelmValues.Merge(capitalized, overrides);
     }
 
     /// <summary>

@@ -87,34 +87,36 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
             ("Values", scope.Values),
             ("Chart", HelmBuiltInObjects.CreateChartMetadata(scope, isRoot: path == scope.Name)),
             ("Release", HelmBuiltInObjects.CreateRelease(release)),
-            (
-                "Capabilities",
-                HelmBuiltInObjects.CreateCapabilities(rendering.Operators, (assumed, kind) =>
-                    _assumptionGaps.Add(new(_engine.CurrentPosition, $"Helm: {assumed}.", kind))
-                )
-            ),
+            ("Capabilities", HelmBuiltInObjects.CreateCapabilities(rendering.Operators, AddAssumptionGap)),
             ("Files", HelmBuiltInObjects.CreateFiles(chart, rendering.Budget)),
-            (
-                "Subcharts",
-                Value.CreateMap(
-                    scope.Children.Select(child => (child.Name, CollectTemplates(child, $"{path}/charts/{child.Name}")))
-                )
-            )
+            ("Subcharts", CollectSubchartTemplates(scope, path))
         );
-        _templates.AddRange(
-            from name in chart.RelativePaths
-            where name.Split('/') is ["templates", .., not ("NOTES.txt" or ['.', ..])] && (!chart.IsLibrary || IsPartial(name))
-            let file = chart.Open(name)
-            where file is not null
-            select new ChartTemplate(
-                $"{path}/{name}",
-                $"{path}/templates",
-                rendering.Budget.SpendOnTraversal(file.Text).Text!,
-                file.Start,
-                rootContext
-            )
-        );
+        foreach (var name in chart.RelativePaths)
+        {
+            if (IsTemplate(chart, name) && chart.Open(name) is { } file)
+            {
+                var text = rendering.Budget.SpendOnTraversal(file.Text).Text!;
+                _templates.Add(new ChartTemplate($"{path}/{name}", $"{path}/templates", text, file.Start, rootContext));
+            }
+        }
+
         return rootContext;
+    }
+
+    private Value CollectSubchartTemplates(ChartScope scope, string path) =>
+        Value.CreateMap(scope.Children.Select(child => (child.Name, CollectTemplates(child, $"{path}/charts/{child.Name}"))));
+
+    private void AddAssumptionGap(string assumption, GapKind kind) =>
+        _assumptionGaps.Add(new(_engine.CurrentPosition, $"Helm: {assumption}.", kind));
+
+    private static bool IsTemplate(HelmChart chart, string name)
+    {
+        if (name.Split('/') is not ["templates", .., var fileName] || fileName is "NOTES.txt" or ['.', ..])
+        {
+            return false;
+        }
+
+        return !chart.IsLibrary || IsPartial(name);
     }
 
     [GeneratedRegex("""\bkind["']?:[ \t]*["']?Secret\b""")]

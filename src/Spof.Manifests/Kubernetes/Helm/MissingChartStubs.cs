@@ -34,18 +34,7 @@ internal static class MissingChartStubs
         if (product == "dapr")
         {
             return GetDaprControlPlaneServices(release.Values)
-                .Select(service =>
-                {
-                    var container = Value.CreateMap(("name", service.Name), ("image", "dapr/" + service.Name));
-                    var template = Value.CreateMap(("spec", Value.CreateMap(("containers", Value.CreateList([container])))));
-                    return CreateObject(
-                        "apps/v1",
-                        "Deployment",
-                        "dapr-" + service.Name,
-                        ("replicas", service.Replicas),
-                        ("template", template)
-                    );
-                });
+                .Select(service => CreateDaprDeployment(service.Name, service.Replicas));
         }
 
         if (product is null || ProductImages.FindProductByImage(product)?.Kind.IsStore() != true)
@@ -57,19 +46,28 @@ internal static class MissingChartStubs
         var name = release.Values["fullnameOverride"].Text
             ?? (release.Name.Contains(chartName, StringComparison.Ordinal) ? release.Name : $"{release.Name}-{chartName}");
         var labels = Value.CreateMap(("absent-chart", name));
-        var pod = Value.CreateMap(("containers", Value.CreateList([Value.CreateMap(("name", chartName), ("image", product))])));
-        return ServiceNameSuffixes
-            .Select(ending => CreateObject("v1", "Service", name + ending, ("selector", labels)))
-            .Prepend(
-                CreateObject(
-                    "apps/v1",
-                    "StatefulSet",
-                    name,
-                    ("replicas", Value.Null with { Unknown = new($"the chart '{product}' is not in the scanned files") }),
-                    ("template", Value.CreateMap(("metadata", Value.CreateMap(("labels", labels))), ("spec", pod))),
-                    ("volumeClaimTemplates", Value.CreateList([Value.CreateMap(("metadata", Value.CreateMap(("name", "data"))))]))
-                )
-            );
+        var container = Value.CreateMap(("name", chartName), ("image", product));
+        var pod = Value.CreateMap(("containers", Value.CreateList([container])));
+        var podTemplate = Value.CreateMap(("metadata", Value.CreateMap(("labels", labels))), ("spec", pod));
+        var claimTemplate = Value.CreateMap(("metadata", Value.CreateMap(("name", "data"))));
+        var unknownReplicas = Value.Null with { Unknown = new($"the chart '{product}' is not in the scanned files") };
+        var statefulSet = CreateObject(
+            "apps/v1",
+            "StatefulSet",
+            name,
+            ("replicas", unknownReplicas),
+            ("template", podTemplate),
+            ("volumeClaimTemplates", Value.CreateList([claimTemplate]))
+        );
+        var services = ServiceNameSuffixes.Select(suffix => CreateObject("v1", "Service", name + suffix, ("selector", labels)));
+        return services.Prepend(statefulSet);
+
+        Value CreateDaprDeployment(string service, Value replicas)
+        {
+            var daprContainer = Value.CreateMap(("name", service), ("image", "dapr/" + service));
+            var template = Value.CreateMap(("spec", Value.CreateMap(("containers", Value.CreateList([daprContainer])))));
+            return CreateObject("apps/v1", "Deployment", "dapr-" + service, ("replicas", replicas), ("template", template));
+        }
 
         Value CreateObject(string version, string kind, string objectName, params (string, Value)[] spec) =>
             Value.CreateMap(

@@ -15,17 +15,20 @@ internal sealed record WritableField(Value Value, Action<Value> SetValue)
 internal static partial class FieldPaths
 {
     /// <summary>Finds fields by a field spec: slash-separated keys that apply to every item of the lists on the path.</summary>
-    public static List<WritableField> FindByFieldSpec(Value node, string path, bool createMissing = false) =>
-        WalkPath(
-            node,
-            path.Replace("[]", "", StringComparison.Ordinal)
-                .Replace(@"\/", "\0", StringComparison.Ordinal)
-                .Split('/', StringSplitOptions.RemoveEmptyEntries),
-            (at, key) =>
-                (at.Value.Data is List<Value> ? GetMapItemFields(at.Value, createMissing) : [at]).SelectMany(item =>
-                    FindKeyField(item, key.Replace('\0', '/'), createMissing)
-                )
-        );
+    public static List<WritableField> FindByFieldSpec(Value node, string path, bool createMissing = false)
+    {
+        // A null character stands in for an escaped slash while the path is split.
+        var steps = path.Replace("[]", "", StringComparison.Ordinal)
+            .Replace(@"\/", "\0", StringComparison.Ordinal)
+            .Split('/', StringSplitOptions.RemoveEmptyEntries);
+        return WalkPath(node, steps, FindChildren);
+
+        IEnumerable<WritableField> FindChildren(WritableField parent, string key)
+        {
+            var items = parent.Value.Data is List<Value> ? GetMapItemFields(parent.Value, createMissing) : [parent];
+            return items.SelectMany(item => FindKeyField(item, key.Replace('\0', '/'), createMissing));
+        }
+    }
 
     /// <summary>
     /// Finds fields by the path of a replacement or variable, such as <c>spec.containers.[name=api].args.0</c>.

@@ -307,28 +307,38 @@ internal sealed partial class KustomizeBuilder(RenderContext rendering)
             .Where(resource.IsSelectedBy)
             .SelectMany(spec => FieldPaths.FindByFieldSpec(resource.Node, spec["path"].Text ?? ""))
             .ToList();
-        resource.VisitMaps(
-            resource.Node.Group.Contains('.') && resource.Kind != "Ingress" ? resource.Node["metadata"] : resource.Node,
-            (parentKey, map) =>
-                fields.AddRange(
-                    VariableExpansionKeys
-                        .Where(key => parentKey != "data" && map.Entries.ContainsKey(key))
-                        .Select(key => WritableField.FromMapEntry(map, key))
-                )
-        );
-        fields.ForEach(field =>
-            field.SetValue(
-                field.Value.Copy(scalar =>
-                    scalar.Data is string text ? scalar with { Data = VariableRegex().Replace(text, GetReplacement) } : scalar
-                )
-            )
-        );
+        var searchesOnlyMetadata = resource.Node.Group.Contains('.') && resource.Kind != "Ingress";
+        var searchRoot = searchesOnlyMetadata ? resource.Node["metadata"] : resource.Node;
+        resource.VisitMaps(searchRoot, (parentKey, map) =>
+        {
+            if (parentKey != "data")
+            {
+                var keys = VariableExpansionKeys.Where(key => map.Entries.ContainsKey(key));
+                fields.AddRange(keys.Select(key => WritableField.FromMapEntry(map, key)));
+            }
+        });
+        foreach (var field in fields)
+        {
+            field.SetValue(field.Value.Copy(ExpandScalar));
+        }
 
-        string GetReplacement(Match name) =>
-            _variables.TryGetValue(name.Groups[1].Value, out var variable)
-            && FieldPaths.FindByFieldPath(variable.Source.Node, variable.Path) is [var field]
-                ? rendering.Budget.SpendOnTraversal(field.Value).Text ?? name.Value
-                : name.Value;
+        Value ExpandScalar(Value scalar) =>
+            scalar.Data is string text ? scalar with { Data = VariableRegex().Replace(text, GetReplacement) } : scalar;
+
+        string GetReplacement(Match reference)
+        {
+            if (!_variables.TryGetValue(reference.Groups[1].Value, out var variable))
+            {
+                return reference.Value;
+            }
+
+            if (FieldPaths.FindByFieldPath(variable.Source.Node, variable.Path) is not [var field])
+            {
+                return reference.Value;
+            }
+
+            return rendering.Budget.SpendOnTraversal(field.Value).Text ?? reference.Value;
+        }
     }
 
     [GeneratedRegex(@"\$\(([^()]+)\)")]

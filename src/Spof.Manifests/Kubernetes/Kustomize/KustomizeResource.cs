@@ -67,13 +67,17 @@ internal sealed partial class KustomizeResource(Value node, EvaluationBudget bud
         && MatchesLabelSelector(selector["labelSelector"], Node["metadata"]["labels"])
         && MatchesLabelSelector(selector["annotationSelector"], Node["metadata"]["annotations"]);
 
-    private bool MatchesPattern(Value pattern, string text) =>
-        budget.SpendOnTraversal(pattern).Text is not { Length: > 0 } wanted
-        || wanted == text
-        || (
-            !wanted.All(c => char.IsLetterOrDigit(c) || c == '-')
-            && GoRegex.ParseAndCharge($"^(?:{wanted})$", text, budget).IsMatch(text)
-        );
+    private bool MatchesPattern(Value pattern, string text)
+    {
+        var wanted = budget.SpendOnTraversal(pattern).Text;
+        if (string.IsNullOrEmpty(wanted) || wanted == text)
+        {
+            return true;
+        }
+
+        var isLiteral = wanted.All(c => char.IsLetterOrDigit(c) || c == '-');
+        return !isLiteral && GoRegex.ParseAndCharge($"^(?:{wanted})$", text, budget).IsMatch(text);
+    }
 
     private static bool MatchesLabelSelector(Value selector, Value labels) =>
         selector.Text is not { } text

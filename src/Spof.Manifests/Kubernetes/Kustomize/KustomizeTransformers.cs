@@ -161,18 +161,28 @@ internal sealed class KustomizeTransformers(
             var value = replacement["sourceValue"].IsNull
                 ? ReadReplacementSource(replacement["source"])
                 : replacement["sourceValue"];
-            var targetFields =
-                from target in replacement["targets"].Items
-                from resource in resources
-                where resource.IsSelectedBy(target["select"]) && !target["reject"].Items.Exists(resource.IsSelectedBy)
-                from path in target["fieldPaths"].Items.DefaultIfEmpty("metadata.name")
-                from field in FieldPaths.FindByFieldPath(resource.Node, path.Text ?? "", target["options"]["create"].Data is true)
-                select (field, target["options"]);
-            foreach (var (field, options) in targetFields)
+            foreach (var target in replacement["targets"].Items)
             {
-                field.SetValue(rendering.Budget.CreateDeepCopy(CreateReplacementValue(field.Value, value, options)));
+                foreach (var field in FindTargetFields(target))
+                {
+                    field.SetValue(
+                        rendering.Budget.CreateDeepCopy(CreateReplacementValue(field.Value, value, target["options"]))
+                    );
+                }
             }
         }
+    }
+
+    private IEnumerable<WritableField> FindTargetFields(Value target)
+    {
+        var createMissing = target["options"]["create"].Data is true;
+        var selected = resources.Where(resource =>
+            resource.IsSelectedBy(target["select"]) && !target["reject"].Items.Exists(resource.IsSelectedBy)
+        );
+        return from resource in selected
+            from path in target["fieldPaths"].Items.DefaultIfEmpty("metadata.name")
+            from field in FieldPaths.FindByFieldPath(resource.Node, path.Text ?? "", createMissing)
+            select field;
     }
 
     private IEnumerable<Value> ReadReplacements(Value path) =>
@@ -183,12 +193,9 @@ internal sealed class KustomizeTransformers(
     {
         try
         {
-            return YamlValueConverter.Parse(
-                !entry["patch"].IsNull || entry.Text?.Contains(": ", StringComparison.Ordinal) == true
-                    ? entry["patch"].DefaultIfNull(entry)
-                    : ReadFileText(entry["path"].DefaultIfNull(entry)),
-                rendering.Budget
-            );
+            var isInline = !entry["patch"].IsNull || entry.Text?.Contains(": ", StringComparison.Ordinal) == true;
+            var text = isInline ? entry["patch"].DefaultIfNull(entry) : ReadFileText(entry["path"].DefaultIfNull(entry));
+            return YamlValueConverter.Parse(text, rendering.Budget);
         }
         catch (EvaluationException)
         {

@@ -10,11 +10,13 @@ internal abstract record MergeKeys
     public static MergeKeys BuiltIn { get; } = new BuiltInMergeKeys(null);
 
     /// <summary>Returns the default merge keys of an object. Kustomize has none for custom resources.</summary>
-    public static MergeKeys GetForObject(Value item) =>
-        !item.Group.Contains('.')
-        || (item.Group.EndsWith(".k8s.io", StringComparison.Ordinal) && item.Group != "gateway.networking.k8s.io")
-            ? BuiltIn
-            : new SchemaMergeKeys(Value.Null, Value.Null);
+    public static MergeKeys GetForObject(Value item)
+    {
+        var group = item.Group;
+        var isBuiltInGroup =
+            !group.Contains('.') || (group.EndsWith(".k8s.io", StringComparison.Ordinal) && group != "gateway.networking.k8s.io");
+        return isBuiltInGroup ? BuiltIn : new SchemaMergeKeys(Value.Null, Value.Null);
+    }
 
     /// <summary>Returns the merge keys from an OpenAPI schema, which replaces the defaults even for built-in kinds.</summary>
     public static MergeKeys GetForObject(Value item, Value schema) =>

@@ -95,7 +95,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             foreach (var virtualHost in config["virtual_hosts"]?.Items ?? [])
             {
                 var domains = virtualHost["domains"]?.Items ?? [];
-                var host = domains.Count == 1 && domains[0].Text is { } domain && domain != "*" ? domain : null;
+                var host = domains is [{ Text: not "*" } domain] ? domain.Text : null;
                 foreach (var route in virtualHost["routes"]?.Items ?? [])
                 {
                     var match = route["match"];
@@ -149,10 +149,13 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 }
             }
 
-            var weakness =
-                reason is null && backends.Count > 0 && names is [var only]
-                    ? FindFailoverWeakness(_clusters[only], action, client, backends)
-                    : null;
+            Weakness? weakness = null;
+            if (reason is null && backends.Count > 0 && names is [var only])
+            {
+                weakness = FindFailoverWeakness(_clusters[only], action, client, backends);
+            }
+
+            var evidenceText = path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}";
             collector.AddRoute(
                 port,
                 host,
@@ -160,7 +163,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 backends,
                 reason,
                 at,
-                path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}",
+                evidenceText,
                 client,
                 action["prefix_rewrite"]?.Text,
                 isSplit: names.Count > 1 && names.Count == backends.Count,
@@ -187,9 +190,13 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             }
 
             var canRetry = client?.HasRetry == true || action["max_connect_attempts"]?.IntegerValue > 1;
-            return backends.Count == 1 || (canRetry && backends.Count(b => !b.IsBackup) > 1)
-                ? BackendFailover.CreatePartialFailoverWeakness("Envoy", detectsHangs: false, detectsErrors: false, fix)
-                : BackendFailover.CreateNoFailoverWeakness("Envoy", fix);
+            var canRetryOnOtherBackend = canRetry && backends.Count(b => !b.IsBackup) > 1;
+            if (backends.Count == 1 || canRetryOnOtherBackend)
+            {
+                return BackendFailover.CreatePartialFailoverWeakness("Envoy", detectsHangs: false, detectsErrors: false, fix);
+            }
+
+            return BackendFailover.CreateNoFailoverWeakness("Envoy", fix);
         }
 
         /// <summary>Reads the timeout and retries of a route (config.route.v3.RouteAction).</summary>
@@ -280,10 +287,15 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             return null;
         }
 
-        private int? ReadPort(YamlNode? node) =>
-            node?.Text is { } text && int.TryParse(collector.ExpandVariables(text).Text, out var port) && port is > 0 and < 65536
-                ? port
-                : null;
+        private int? ReadPort(YamlNode? node)
+        {
+            if (node?.Text is not { } text || !int.TryParse(collector.ExpandVariables(text).Text, out var port))
+            {
+                return null;
+            }
+
+            return port is > 0 and < 65536 ? port : null;
+        }
 
         private SourcePosition GetPosition(YamlNode node) => collector.Source.Origin.OffsetBy(node.Line, node.Column);
     }

@@ -132,12 +132,13 @@ internal sealed class HAProxyRouteBuilder
             a => a.Answer.Backend.EffectiveServers,
             (a, server) => a.IsBackup ? server with { IsBackup = true } : server
         );
+        var unknownReason = targets.Select(a => a.Answer.Backend.UnknownReason).FirstOrDefault(reason => reason is not null);
         _collector.AddRoute(
             port,
             host,
             path,
             backends,
-            targets.Select(a => a.Answer.Backend.UnknownReason).FirstOrDefault(r => r is not null),
+            unknownReason,
             main.At,
             main.Text,
             main.Backend.Settings.ToResilience(),

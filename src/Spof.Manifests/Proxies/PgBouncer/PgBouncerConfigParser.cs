@@ -19,28 +19,17 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        var lines = source
-            .Text.Split('\n')
-            .Select(
-                (text, i) =>
-                    (
-                        Words: text.Split([' ', '\t', '\r', '=', '\''], StringSplitOptions.RemoveEmptyEntries),
-                        At: source.Origin.OffsetBy(i + 1, 1)
-                    )
-            )
-            .Where(l => l.Words is [[not (';' or '#'), ..], ..])
-            .ToList();
-        var port = lines.Find(l => l.Words[0] == "listen_port").Words is [_, var stated]
+        var lines = ReadLines(source);
+        var port = lines.Find(line => line.Words[0] == "listen_port").Words is [_, var stated]
             ? ProxyAddressParser.ParseListenPort(stated)
             : DefaultPort;
-        var databases = lines
-            .SkipWhile(l => l.Words[0] != "[databases]")
+        var databaseLines = lines
+            .SkipWhile(line => line.Words[0] != "[databases]")
             .Skip(1)
-            .TakeWhile(l => l.Words[0][0] != '[')
-            .Select(l =>
-                (Hosts: collector.ExpandVariables(l.Words.SkipWhile(w => w != "host").ElementAtOrDefault(1) ?? "").Text, l.At)
-            )
-            .DistinctBy(d => d.Hosts)
+            .TakeWhile(line => !line.Words[0].StartsWith('['));
+        var databases = databaseLines
+            .Select(line => (Hosts: collector.ExpandVariables(GetHostSetting(line.Words)).Text, line.At))
+            .DistinctBy(database => database.Hosts)
             .ToList();
         var backends = databases
             .SelectMany(d => d.Hosts.Split(',').Select(host => collector.CreateBackend(host, isBackup: false, d.At)))
@@ -54,10 +43,11 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
         {
             reason = "the host cannot be read";
         }
+
         collector.AddRoute(
             port,
-            null,
-            null,
+            host: null,
+            path: null,
             backends.OfType<BackendDeclaration>(),
             reason,
             source.Origin,
@@ -66,4 +56,22 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
         );
         return collector.ToRoutes();
     }
+
+    /// <summary>Splits each line into words, and omits blank lines and comments.</summary>
+    private static List<(string[] Words, SourcePosition At)> ReadLines(ProxyConfigSource source)
+    {
+        var lines = new List<(string[] Words, SourcePosition At)>();
+        foreach (var (index, text) in source.Text.Split('\n').Index())
+        {
+            var words = text.Split([' ', '\t', '\r', '=', '\''], StringSplitOptions.RemoveEmptyEntries);
+            if (words.Length > 0 && words[0][0] is not (';' or '#'))
+            {
+                lines.Add((words, source.Origin.OffsetBy(index + 1, 1)));
+            }
+        }
+
+        return lines;
+    }
+
+    private static string GetHostSetting(string[] words) => words.SkipWhile(word => word != "host").ElementAtOrDefault(1) ?? "";
 }

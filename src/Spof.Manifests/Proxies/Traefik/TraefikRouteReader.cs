@@ -220,35 +220,57 @@ internal sealed class TraefikRouteReader
             childServices.Length > 1
             && service["weighted.healthCheck"] is null
             && childServices.Any(p => p.GetChildren("loadBalancer.servers").Count == 1);
-        var fix = BackendFailover.CreateHealthCheckFix(
-            $"Add a 'healthCheck' to the load balancer{(lacksWeightedCheck ? ", and 'healthCheck: {}' to the weighted service" : "")}."
-        );
         var servers = service.GetChildren("loadBalancer.servers").Values;
-        var skipsRefusingServers =
-            (hasRetry && service["failover"] is null && childServices.All(p => p["loadBalancer.sticky"] is null))
-            || service["loadBalancer.passiveHealthCheck"] is not null
-            || servers.Any(s => s["container"] is not null)
-            || (service["failover"] is null && childServices.Sum(p => p.GetChildren("loadBalancer.servers").Count) == 1);
-        if (
-            (!lacksWeightedCheck && childServices.All(p => p["loadBalancer.healthCheck"] is not null))
-            || (servers.Count > 0 && servers.All(s => s["checked"] is not null))
-        )
+        var hasServiceHealthChecks = !lacksWeightedCheck && childServices.All(p => p["loadBalancer.healthCheck"] is not null);
+        var hasContainerHealthChecks = servers.Count > 0 && servers.All(s => s["checked"] is not null);
+        if (hasServiceHealthChecks || hasContainerHealthChecks)
         {
             return null;
         }
 
-        return skipsRefusingServers
+        var weightedServiceHint = lacksWeightedCheck ? ", and 'healthCheck: {}' to the weighted service" : "";
+        var fix = BackendFailover.CreateHealthCheckFix($"Add a 'healthCheck' to the load balancer{weightedServiceHint}.");
+        return SkipsRefusingServers(service, childServices, hasRetry)
             ? BackendFailover.CreatePartialFailoverWeakness("Traefik", detectsHangs: false, detectsErrors: false, fix)
             : BackendFailover.CreateNoFailoverWeakness("Traefik", fix);
+    }
+
+    private static bool SkipsRefusingServers(TraefikSettings service, TraefikSettings[] childServices, bool hasRetry)
+    {
+        var isFailoverService = service["failover"] is not null;
+        if (hasRetry && !isFailoverService && childServices.All(p => p["loadBalancer.sticky"] is null))
+        {
+            return true;
+        }
+
+        if (service["loadBalancer.passiveHealthCheck"] is not null)
+        {
+            return true;
+        }
+
+        if (service.GetChildren("loadBalancer.servers").Values.Any(server => server["container"] is not null))
+        {
+            return true;
+        }
+
+        return !isFailoverService && childServices.Sum(p => p.GetChildren("loadBalancer.servers").Count) == 1;
     }
 
     /// <summary>
     /// Returns the argument of a matcher that occurs exactly once in a rule and is not negated; otherwise, null.
     /// </summary>
-    private static string? GetMatcherArgument(string rule, string matcher) =>
-        rule.Split(matcher + "(") is [not [.., '!'], var rest]
-        && rest.Split('`', '"') is ["", var argument, ..]
-        && !argument.Contains('$')
-            ? argument
-            : null;
+    private static string? GetMatcherArgument(string rule, string matcher)
+    {
+        if (rule.Split(matcher + "(") is not [var before, var after] || before.EndsWith('!'))
+        {
+            return null;
+        }
+
+        if (after.Split('`', '"') is not ["", var argument, ..])
+        {
+            return null;
+        }
+
+        return argument.Contains('$') ? null : argument;
+    }
 }

@@ -95,23 +95,30 @@ internal static class DevelopmentOnlyCode
             case "IsProduction":
                 return null;
             case "IsEnvironment":
-                var name =
-                    call.Arguments.Select(a => a.Value.ConstantValue)
-                        .FirstOrDefault(c => c is { HasValue: true, Value: string })
-                        .Value as string;
-                return name is not null && DevelopmentEnvironmentNames.Contains(name) ? true : null;
+                return HasDevelopmentNameArgument(call) ? true : null;
             case "Equals":
-                var operands = call.Instance is null
-                    ? call.Arguments.Select(a => a.Value).ToArray()
-                    : [call.Instance, .. call.Arguments.Select(a => a.Value)];
-                return
-                    operands.Length >= 2
-                    && (IsDevelopmentComparison(operands[0], operands[1]) || IsDevelopmentComparison(operands[1], operands[0]))
-                    ? true
-                    : null;
+                return IsDevelopmentEqualsCall(call) ? true : null;
             default:
                 return null;
         }
+    }
+
+    private static bool HasDevelopmentNameArgument(IInvocationOperation call)
+    {
+        var name = call.Arguments.Select(a => a.Value.ConstantValue.Value).OfType<string>().FirstOrDefault();
+        return name is not null && DevelopmentEnvironmentNames.Contains(name);
+    }
+
+    private static bool IsDevelopmentEqualsCall(IInvocationOperation call)
+    {
+        var arguments = call.Arguments.Select(a => a.Value);
+        IOperation[] operands = call.Instance is null ? [.. arguments] : [call.Instance, .. arguments];
+        if (operands is not [var left, var right, ..])
+        {
+            return false;
+        }
+
+        return IsDevelopmentComparison(left, right) || IsDevelopmentComparison(right, left);
     }
 
     /// <summary>Returns true for the operands of a comparison such as <c>env.EnvironmentName == "Development"</c>.</summary>

@@ -95,20 +95,11 @@ internal sealed class SourceOperations
                 continue;
             }
 
-            foreach (
-                var assignment in reference.GetSyntax(cancellationToken).DescendantNodes().OfType<AssignmentExpressionSyntax>()
-            )
+            var assignments = reference.GetSyntax(cancellationToken).DescendantNodes().OfType<AssignmentExpressionSyntax>();
+            foreach (var assignment in assignments)
             {
-                var left = assignment.Left is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax, Name: var name }
-                    ? name
-                    : assignment.Left;
                 if (
-                    left is IdentifierNameSyntax identifier
-                    && identifier.Identifier.ValueText == member.Name
-                    && CrossCompilationSymbolComparer.Instance.Equals(
-                        _context.GetSemanticModel(reference.SyntaxTree).GetSymbolInfo(identifier, cancellationToken).Symbol,
-                        member
-                    )
+                    AssignsMember(assignment, member, cancellationToken)
                     && GetOperation(assignment.Right, cancellationToken) is { } value
                 )
                 {
@@ -116,6 +107,23 @@ internal sealed class SourceOperations
                 }
             }
         }
+    }
+
+    private bool AssignsMember(AssignmentExpressionSyntax assignment, ISymbol member, CancellationToken cancellationToken)
+    {
+        var target = assignment.Left;
+        if (target is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax } access)
+        {
+            target = access.Name;
+        }
+
+        if (target is not IdentifierNameSyntax identifier || identifier.Identifier.ValueText != member.Name)
+        {
+            return false;
+        }
+
+        var symbol = _context.GetSemanticModel(assignment.SyntaxTree).GetSymbolInfo(identifier, cancellationToken).Symbol;
+        return CrossCompilationSymbolComparer.Instance.Equals(symbol, member);
     }
 
     /// <summary>

@@ -47,15 +47,18 @@ internal static class HttpClientMethods
     public static bool IsRequestCall(IInvocationOperation invocation, FactContext context)
     {
         var method = invocation.TargetMethod;
-        return IsRequestMethodName(method.Name)
-            && (
-                context.IsType(method.ContainingType, HttpClientTypeName)
-                || context.IsType(method.ContainingType, JsonExtensionsTypeName)
-                || (
-                    context.IsType(method.ContainingType, MessageInvokerTypeName)
-                    && context.IsType(invocation.Instance?.Type, HttpClientTypeName)
-                )
-            );
+        if (!IsRequestMethodName(method.Name))
+        {
+            return false;
+        }
+
+        var type = method.ContainingType;
+        if (context.IsType(type, HttpClientTypeName) || context.IsType(type, JsonExtensionsTypeName))
+        {
+            return true;
+        }
+
+        return context.IsType(type, MessageInvokerTypeName) && context.IsType(invocation.Instance?.Type, HttpClientTypeName);
     }
 
     /// <summary>Returns true unless the request is known to be a GET, HEAD or OPTIONS request.</summary>

@@ -34,17 +34,23 @@ internal static class GatewayEndpoints
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
         CancellationToken cancellationToken
-    ) =>
-        !IsGateway(context, cancellationToken)
-            ? null
-            : MapMethodNames
-                .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
-                .Where(IsApplicationEndpoint)
-                .Select(c => c.GetNameLocation())
-                .Concat(FindControllers(context, trees, cancellationToken))
-                .OrderBy(l => l.SourceTree?.FilePath, StringComparer.Ordinal)
-                .ThenBy(l => l.SourceSpan.Start)
-                .FirstOrDefault();
+    )
+    {
+        if (!IsGateway(context, cancellationToken))
+        {
+            return null;
+        }
+
+        var mappedEndpoints = MapMethodNames
+            .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
+            .Where(IsApplicationEndpoint)
+            .Select(c => c.GetNameLocation());
+        return mappedEndpoints
+            .Concat(FindControllers(context, trees, cancellationToken))
+            .OrderBy(l => l.SourceTree?.FilePath, StringComparer.Ordinal)
+            .ThenBy(l => l.SourceSpan.Start)
+            .FirstOrDefault();
+    }
 
     /// <summary>Returns true if a node is inside the lambda of a mapped endpoint or inside a controller.</summary>
     public static bool IsInsideEndpoint(SyntaxNode node, FactContext context, CancellationToken cancellationToken)

@@ -128,12 +128,11 @@ internal sealed class SyntaxNameIndex
         };
 
     /// <summary>Returns the invocation that calls a name; null if the name is used in another way.</summary>
-    public static InvocationExpressionSyntax? GetInvocation(SimpleNameSyntax name) =>
-        GetMemberAccessOrSelf(name) is var method
-        && method.Parent is InvocationExpressionSyntax invocation
-        && invocation.Expression == method
-            ? invocation
-            : null;
+    public static InvocationExpressionSyntax? GetInvocation(SimpleNameSyntax name)
+    {
+        var method = GetMemberAccessOrSelf(name);
+        return method.Parent is InvocationExpressionSyntax invocation && invocation.Expression == method ? invocation : null;
+    }
 
     /// <summary>Returns the simple name of a type, without type arguments and <c>?</c>.</summary>
     public static string? GetSimpleName(TypeSyntax type) =>

@@ -143,11 +143,25 @@ internal sealed class UnboundNameMatcher
     /// Returns true for a lambda parameter of a call that does not bind. Error recovery can take its type from any overload
     /// (seen with Roslyn 5 and <c>AddDbContext</c>).
     /// </summary>
-    private bool HasGuessedType(ExpressionSyntax value) =>
-        GetSymbolOrCandidates(value) is [IParameterSymbol { DeclaringSyntaxReferences: [var reference] }]
-        && reference.GetSyntax(_cancellationToken) is ParameterSyntax { Type: null } parameter
-        && parameter.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } outer
-        && _context.GetSemanticModel(outer.SyntaxTree).GetSymbolInfo(outer, _cancellationToken).Symbol is null;
+    private bool HasGuessedType(ExpressionSyntax value)
+    {
+        if (GetSymbolOrCandidates(value) is not [IParameterSymbol { DeclaringSyntaxReferences: [var reference] }])
+        {
+            return false;
+        }
+
+        if (reference.GetSyntax(_cancellationToken) is not ParameterSyntax { Type: null } parameter)
+        {
+            return false;
+        }
+
+        if (parameter.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } outer)
+        {
+            return false;
+        }
+
+        return _context.GetSemanticModel(outer.SyntaxTree).GetSymbolInfo(outer, _cancellationToken).Symbol is null;
+    }
 
     private IReadOnlyList<ISymbol> GetSymbolOrCandidates(ExpressionSyntax expression)
     {

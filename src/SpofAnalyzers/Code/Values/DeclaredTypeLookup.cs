@@ -149,10 +149,16 @@ internal static class DeclaredTypeLookup
     /// <summary>
     /// Returns the simple name of a type; null for <c>var</c>, an alias or a type parameter, which may be any type.
     /// </summary>
-    private static string? GetConcreteTypeName(TypeSyntax? type) =>
-        type is null || type.IsVar || SyntaxNameIndex.GetSimpleName(type) is not { } name || IsAliasOrTypeParameter(type, name)
-            ? null
-            : name;
+    private static string? GetConcreteTypeName(TypeSyntax? type)
+    {
+        if (type is null || type.IsVar)
+        {
+            return null;
+        }
+
+        var name = SyntaxNameIndex.GetSimpleName(type);
+        return name is null || IsAliasOrTypeParameter(type, name) ? null : name;
+    }
 
     private static bool IsAliasOrTypeParameter(TypeSyntax type, string name)
     {

@@ -52,18 +52,10 @@ internal static class DefaultAddressGuards
         condition switch
         {
             IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not => !ClassifyUnsetCheck(not.Operand, member),
-            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and => ClassifyUnsetCheck(
-                and.LeftOperand,
-                member
-            ) == true
-            || ClassifyUnsetCheck(and.RightOperand, member) == true
-                ? true
-                : null,
-            IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } compared => (
-                IsReferenceTo(compared.LeftOperand, member) && IsNull(compared.RightOperand)
-            ) || (IsReferenceTo(compared.RightOperand, member) && IsNull(compared.LeftOperand))
-                ? compared.OperatorKind == BinaryOperatorKind.Equals
-                : null,
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and => ClassifyConjunction(and, member),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals } equality when ComparesWithNull(equality, member) => true,
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.NotEquals } inequality
+                when ComparesWithNull(inequality, member) => false,
             IIsPatternOperation { Pattern: IConstantPatternOperation { Value: var value } } matched
                 when IsReferenceTo(matched.Value, member) && IsNull(value) => true,
             IIsPatternOperation
@@ -74,6 +66,18 @@ internal static class DefaultAddressGuards
                 false,
             _ => null,
         };
+
+    private static bool? ClassifyConjunction(IBinaryOperation conjunction, ISymbol? member)
+    {
+        var requiresUnset =
+            ClassifyUnsetCheck(conjunction.LeftOperand, member) == true
+            || ClassifyUnsetCheck(conjunction.RightOperand, member) == true;
+        return requiresUnset ? true : null;
+    }
+
+    private static bool ComparesWithNull(IBinaryOperation comparison, ISymbol? member) =>
+        (IsReferenceTo(comparison.LeftOperand, member) && IsNull(comparison.RightOperand))
+        || (IsReferenceTo(comparison.RightOperand, member) && IsNull(comparison.LeftOperand));
 
     private static bool IsReferenceTo(IOperation operation, ISymbol? member) =>
         member is not null

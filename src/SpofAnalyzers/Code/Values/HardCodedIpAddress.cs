@@ -29,10 +29,15 @@ internal static class HardCodedIpAddress
     /// </summary>
     /// <param name="host">The parsed host.</param>
     /// <param name="context">The analysis context, which provides the options.</param>
-    public static HostClass? ClassifyIpAddress(string host, FactContext context) =>
-        HostClassifier.Classify(host, context.Options.Hosts).Class is var kind and (HostClass.PrivateIp or HostClass.PublicIp)
-        && !IgnoredAddresses.Contains(host)
-        && !HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host)
-            ? kind
-            : null;
+    public static HostClass? ClassifyIpAddress(string host, FactContext context)
+    {
+        var hostClass = HostClassifier.Classify(host, context.Options.Hosts).Class;
+        if (hostClass is not (HostClass.PrivateIp or HostClass.PublicIp))
+        {
+            return null;
+        }
+
+        var isExempt = IgnoredAddresses.Contains(host) || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host);
+        return isExempt ? null : hostClass;
+    }
 }

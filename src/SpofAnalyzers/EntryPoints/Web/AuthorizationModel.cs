@@ -114,11 +114,20 @@ internal sealed class AuthorizationModel : IIntrinsic
     private static bool IsRequirementOfPolicy(EvaluatedCall requirement, EvaluatedCall policy)
     {
         var arguments = policy.Syntax is InvocationExpressionSyntax invocation ? invocation.ArgumentList : policy.Syntax.Parent;
-        return (arguments?.Contains(requirement.Syntax) == true && requirement.PreviousInChain is null)
-            || requirement
-                .GetChain()
-                .Any(link => link.IsCallback && link.Syntax == policy.Syntax && link.Arguments == policy.Arguments)
-            || policy.ArgumentValues.OfType<Instance>().Any(value => value.Origin?.GetChain().Contains(requirement) == true);
+        if (arguments?.Contains(requirement.Syntax) == true && requirement.PreviousInChain is null)
+        {
+            return true;
+        }
+
+        var isInPolicyCallback = requirement
+            .GetChain()
+            .Any(link => link.IsCallback && link.Syntax == policy.Syntax && link.Arguments == policy.Arguments);
+        if (isInPolicyCallback)
+        {
+            return true;
+        }
+
+        return policy.ArgumentValues.OfType<Instance>().Any(value => value.Origin?.GetChain().Contains(requirement) == true);
     }
 
     private void AddAuthorizeAttribute(AttributeData attribute, CallScope scope)

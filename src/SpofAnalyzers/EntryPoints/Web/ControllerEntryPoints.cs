@@ -52,31 +52,46 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
         ];
     }
 
-    private static bool IsController(ClosedType type) =>
-        type
-            is {
-                IsConcrete: true,
-                Arguments.IsEmpty: true,
-                Symbol: { DeclaredAccessibility: Accessibility.Public, ContainingType: null, IsValueType: false }
-            }
-        && (
-            type.Name.EndsWith(ControllerSuffix, StringComparison.OrdinalIgnoreCase)
-            || type.Supertypes.Any(supertype =>
-                !supertype.IsSource && supertype.Name.Contains(ControllerSuffix) && !supertype.IsInterface
-            )
-            || type.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom(ControllerSuffix))
-        )
-        && !type.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("NonController"));
+    private static bool IsController(ClosedType type)
+    {
+        if (type is not { IsConcrete: true, Arguments.IsEmpty: true })
+        {
+            return false;
+        }
 
-    private static bool IsAction(IMethodSymbol method) =>
-        method is { IsGenericMethod: false, Name: not (nameof(IDisposable.Dispose) or "DisposeAsync") }
-        && !(method.IsOverride && MvcFilters.ActionFilterMethodNames.Contains(method.Name))
-        && !HandlerInvoker
-            .GetOverrideChain(method)
-            .Any(link =>
-                link.ContainingType.SpecialType == SpecialType.System_Object
-                || link.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("NonAction"))
-            );
+        if (type.Symbol is not { DeclaredAccessibility: Accessibility.Public, ContainingType: null, IsValueType: false })
+        {
+            return false;
+        }
+
+        var isMarkedAsController =
+            type.Name.EndsWith(ControllerSuffix, StringComparison.OrdinalIgnoreCase)
+            || type.Supertypes.Any(IsLibraryControllerClass)
+            || type.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom(ControllerSuffix));
+        return isMarkedAsController && !type.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("NonController"));
+    }
+
+    private static bool IsLibraryControllerClass(ClosedType type) =>
+        !type.IsSource && type.Name.Contains(ControllerSuffix) && !type.IsInterface;
+
+    private static bool IsAction(IMethodSymbol method)
+    {
+        if (method.IsGenericMethod || method.Name is nameof(IDisposable.Dispose) or "DisposeAsync")
+        {
+            return false;
+        }
+
+        if (method.IsOverride && MvcFilters.ActionFilterMethodNames.Contains(method.Name))
+        {
+            return false;
+        }
+
+        return !HandlerInvoker.GetOverrideChain(method).Any(IsExcludedFromActions);
+    }
+
+    private static bool IsExcludedFromActions(IMethodSymbol method) =>
+        method.ContainingType.SpecialType == SpecialType.System_Object
+        || method.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("NonAction"));
 
     private static IEnumerable<string> GetHttpMethods(AttributeData attribute, EvaluatedCall call)
     {
@@ -127,26 +142,30 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
         // Route attributes are inherited only by a class or method that has none of its own.
         var prefixes = type
             .Supertypes.Where(owner => owner is { IsSource: true, IsInterface: false })
-            .Select(owner =>
-                ReadSelectors(owner.Symbol).Select(selector => selector.Template).OfType<string>().Distinct().ToList()
-            )
+            .Select(ReadRoutePrefixes)
             .FirstOrDefault(templates => templates.Count > 0);
         var selectors = HandlerInvoker.GetOverrideChain(method).Select(ReadSelectors).FirstOrDefault(own => own.Count > 0)
             ?? [(AnyHttpMethod, null)];
         foreach (var (httpMethod, template) in selectors)
         {
-            var paths =
-                prefixes is null && template is null
-                    ? _conventionalRoutes.GetPaths(values)
-                    : (prefixes ?? [""]).Select(prefix =>
-                        (Path: ReplaceTokens(CombineTemplates(prefix, template ?? ""), values), Mapping: mapping)
-                    );
+            var isConventional = prefixes is null && template is null;
+            var paths = isConventional ? _conventionalRoutes.GetPaths(values) : GetAttributePaths(template);
             foreach (var path in paths)
             {
-                yield return (
-                    $"{httpMethod} {RouteNames.Join(WebApplicationModel.GetPrefix(path.Mapping), path.Path)}",
-                    path.Mapping
-                );
+                var route = RouteNames.Join(WebApplicationModel.GetPrefix(path.Mapping), path.Path);
+                yield return ($"{httpMethod} {route}", path.Mapping);
+            }
+        }
+
+        List<string> ReadRoutePrefixes(ClosedType owner) =>
+            ReadSelectors(owner.Symbol).Select(selector => selector.Template).OfType<string>().Distinct().ToList();
+
+        IEnumerable<(string Path, EvaluatedCall? Mapping)> GetAttributePaths(string? template)
+        {
+            foreach (var prefix in prefixes ?? [""])
+            {
+                var combined = CombineTemplates(prefix, template ?? "");
+                yield return (ReplaceTokens(combined, values), mapping);
             }
         }
     }

@@ -31,20 +31,30 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
         _dependencies.Models.IntegrationHealthChecks.Contains(call.Name)
         && _dependencies.FindCreatedBy(call).All(dependency => dependency.IsAspireIntegration);
 
-    private bool IsHealthCheckRegistration(EvaluatedCall call) =>
-        call.Kind == CallKind.Method
-        && (
-            _dependencies.Models.ImplicitHealthChecks.ContainsKey(call.Name)
-            || (IsAspireIntegration(call) && FindDisableChecksValue(call) != Value.True)
-            || (
-                call.Name.StartsWith("Add", StringComparison.Ordinal)
-                && call.Name != "AddHealthChecks"
-                && (
-                    call.ReceiverType?.Name == "IHealthChecksBuilder"
-                    || call.GetChain().Any(link => link.Name == "AddHealthChecks")
-                )
-            )
-        );
+    private bool IsHealthCheckRegistration(EvaluatedCall call)
+    {
+        if (call.Kind != CallKind.Method)
+        {
+            return false;
+        }
+
+        if (_dependencies.Models.ImplicitHealthChecks.ContainsKey(call.Name))
+        {
+            return true;
+        }
+
+        if (IsAspireIntegration(call) && FindDisableChecksValue(call) != Value.True)
+        {
+            return true;
+        }
+
+        if (!call.Name.StartsWith("Add", StringComparison.Ordinal) || call.Name == "AddHealthChecks")
+        {
+            return false;
+        }
+
+        return call.ReceiverType?.Name == "IHealthChecksBuilder" || call.GetChain().Any(link => link.Name == "AddHealthChecks");
+    }
 
     /// <summary>
     /// Returns the value that an Aspire integration's callback assigns to <c>DisableHealthChecks</c>, or null if it assigns none.
@@ -126,11 +136,7 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
     /// <summary>Creates the <c>HealthCheckRegistration</c> value that is passed to an endpoint's predicate.</summary>
     private Instance CreateRegistrationObject(EvaluatedCall check)
     {
-        var tags = _dependencies.Models.ImplicitHealthChecks.TryGetValue(check.Name, out var known)
-            ? Instance.CreateSequence(known.Tags.Select(tag => new Constant(tag)))
-            : check.FindArgument("tags")
-                ?? check.ArgumentValues.OfType<Instance>().FirstOrDefault(value => value.Elements is not null)
-                ?? Instance.CreateSequence(Array.Empty<Value>());
+        var tags = GetCheckTags(check);
         var name = check.FindArgument("name") ?? (check.Name == "AddCheck" ? check[0] : new Constant(check.Name));
         var isKnown = tags is Instance { Elements: not null };
         return new(Type: null)
@@ -139,6 +145,18 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
             IsExact = true,
             IsPinned = true,
         };
+    }
+
+    private Value GetCheckTags(EvaluatedCall check)
+    {
+        if (_dependencies.Models.ImplicitHealthChecks.TryGetValue(check.Name, out var known))
+        {
+            return Instance.CreateSequence(known.Tags.Select(tag => new Constant(tag)));
+        }
+
+        return check.FindArgument("tags")
+            ?? check.ArgumentValues.OfType<Instance>().FirstOrDefault(value => value.Elements is not null)
+            ?? Instance.CreateSequence(Array.Empty<Value>());
     }
 
     private void EvaluateCheck(EvaluatedCall check, CallScope scope)

@@ -93,12 +93,21 @@ internal static class MinimalApiEntryPoints
     private static bool HasRoutes(EvaluatedCall branch, CallGraph graph) =>
         FindCallsInBranch(branch, graph, "UseEndpoints", "UseMvc").Any();
 
-    private static string GetBranchPrefix(EvaluatedCall branch, CallGraph graph) =>
-        RequestPipeline.EvaluatePredicate(branch, graph).GetConjunctions().Take(2).ToList()
-            is [[{ IsOneOf: true, Variable: { Kind: VariableKind.Request } variable }, ..]]
-        && RequestProperty.Parse(variable) is (true, RequestComparison.StartsWithSegments, var prefix)
-            ? prefix
-            : "";
+    private static string GetBranchPrefix(EvaluatedCall branch, CallGraph graph)
+    {
+        var conjunctions = RequestPipeline.EvaluatePredicate(branch, graph).GetConjunctions().Take(2).ToList();
+        if (conjunctions is not [[var firstTest, ..]])
+        {
+            return "";
+        }
+
+        if (firstTest is not { IsOneOf: true, Variable: { Kind: VariableKind.Request } variable })
+        {
+            return "";
+        }
+
+        return RequestProperty.Parse(variable) is (true, RequestComparison.StartsWithSegments, var prefix) ? prefix : "";
+    }
 
     private static ProgramEntryPoint CreateEntryPoint(string name, EvaluatedCall mapping, WebApplicationModel web)
     {

@@ -99,12 +99,21 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         }
     }
 
-    private IEnumerable<ClosedType> GetTypesPassedToBase(ClosedType attribute) =>
-        from argument in attribute.Symbol.GetSyntax().DescendantNodes().OfType<ArgumentSyntax>()
-        where argument.Parent!.Parent is ConstructorInitializerSyntax or PrimaryConstructorBaseTypeSyntax
-        let written = (argument.Expression as TypeOfExpressionSyntax)?.Type
-        where written is not null
-        let type = graph.Types.Close(graph.Program.GetModel(written.SyntaxTree).GetTypeInfo(written).Type, attribute.Bindings)
-        where type is not null
-        select type;
+    private IEnumerable<ClosedType> GetTypesPassedToBase(ClosedType attribute)
+    {
+        foreach (var argument in attribute.Symbol.GetSyntax().DescendantNodes().OfType<ArgumentSyntax>())
+        {
+            var isPassedToBase = argument.Parent!.Parent is ConstructorInitializerSyntax or PrimaryConstructorBaseTypeSyntax;
+            if (!isPassedToBase || argument.Expression is not TypeOfExpressionSyntax typeOf)
+            {
+                continue;
+            }
+
+            var symbol = graph.Program.GetModel(typeOf.SyntaxTree).GetTypeInfo(typeOf.Type).Type;
+            if (graph.Types.Close(symbol, attribute.Bindings) is { } type)
+            {
+                yield return type;
+            }
+        }
+    }
 }

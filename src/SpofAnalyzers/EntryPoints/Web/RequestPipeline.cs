@@ -156,25 +156,26 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         }
     }
 
-    private ILookup<EntryCategory, PipelineStep> FindFilters() =>
-        (
+    private ILookup<EntryCategory, PipelineStep> FindFilters()
+    {
+        var steps =
             from filter in FilterKinds
             from call in _graph.Log.Find(filter.Call)
             from type in call.GetNamedTypes()
             where type.IsSource && type.FindLibraryType(filter.BaseType) is not null
-            let isForOneMessage = filter.Category == EntryCategory.Consumer && type.Arguments.IsEmpty
-            let node = HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, scope =>
-                HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(type, scope), scope, filter.Methods)
-            )
-            select (
-                filter.Category,
-                Step: new PipelineStep(
-                    call,
-                    node,
-                    isForOneMessage ? call.Condition.And(CreateUnknownCondition(call)) : call.Condition
-                )
-            )
-        ).ToLookup(pair => pair.Category, pair => pair.Step);
+            select (filter.Category, Step: CreateFilterStep(call, type, filter.Methods, filter.Category));
+        return steps.ToLookup(pair => pair.Category, pair => pair.Step);
+    }
+
+    private PipelineStep CreateFilterStep(EvaluatedCall call, ClosedType type, string[] methods, EntryCategory category)
+    {
+        var node = HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, scope =>
+            HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(type, scope), scope, methods)
+        );
+        var isForOneMessage = category == EntryCategory.Consumer && type.Arguments.IsEmpty;
+        var condition = isForOneMessage ? call.Condition.And(CreateUnknownCondition(call)) : call.Condition;
+        return new PipelineStep(call, node, condition);
+    }
 
     private sealed record PipelineStep(EvaluatedCall Call, CallNode Node, Condition Condition);
 }

@@ -45,25 +45,28 @@ internal static class ConsumerEntryPoints
         {
             return from type in graph.Types.GetSubclasses(MemberGroup.RemoveQualifier(baseType))
                 where type.Supertypes.Any(supertype => !supertype.IsSource && supertype.HasName(baseType))
-                select new WorkerDefinition(
-                    type.Name,
-                    type,
-                    [.. model.Methods.SelectMany(name => MemberLookup.FindByName(type, name))],
-                    category,
-                    server
-                );
+                let methods = model.Methods.SelectMany(name => MemberLookup.FindByName(type, name))
+                select new WorkerDefinition(type.Name, type, [.. methods], category, server);
         }
 
         var attribute = MemberGroup.RemoveQualifier(model.Attribute!);
         return from type in graph.Types.SourceTypes
             where !type.IsInterface
-            let isMarked = type.Symbol.GetAttributes().Any(candidate => candidate.IsOrDerivesFrom(attribute))
-            from method in type.Symbol.GetMembers().OfType<IMethodSymbol>()
-            where method.MethodKind == MethodKind.Ordinary && (model.Methods.Length == 0 || model.Methods.Contains(method.Name))
-            where
-                (isMarked && method.DeclaredAccessibility == Accessibility.Public)
-                || method.GetAttributes().Any(candidate => candidate.IsOrDerivesFrom(attribute))
+            from method in FindMarkedMethods(type, attribute, model)
             select new WorkerDefinition($"{type.Name}.{method.Name}", type, [new(method, type)], category, server);
+    }
+
+    private static IEnumerable<IMethodSymbol> FindMarkedMethods(ClosedType type, string attribute, EntryPointModel model)
+    {
+        var isTypeMarked = HasAttribute(type.Symbol);
+        return type
+            .Symbol.GetMembers()
+            .OfType<IMethodSymbol>()
+            .Where(method => method.MethodKind == MethodKind.Ordinary)
+            .Where(method => model.Methods.Length == 0 || model.Methods.Contains(method.Name))
+            .Where(method => (isTypeMarked && method.DeclaredAccessibility == Accessibility.Public) || HasAttribute(method));
+
+        bool HasAttribute(ISymbol symbol) => symbol.GetAttributes().Any(candidate => candidate.IsOrDerivesFrom(attribute));
     }
 
     /// <summary>Returns the classes that implement a generic source interface whose name ends in "Consumer".</summary>
@@ -76,17 +79,23 @@ internal static class ConsumerEntryPoints
             .SelectMany(contract => graph.Types.GetImplementations(contract));
 
     /// <summary>Returns the handlers named in calls such as <c>bus.Subscribe&lt;OrderPaid, OrderPaidHandler&gt;()</c>.</summary>
-    private static IEnumerable<ClosedType> FindSubscribers(CallGraph graph) =>
-        from invocation in SubscribeMethodNames.SelectMany(graph.Program.GetInvocations)
-        let name = new EvaluatedCall(CallKind.Method, "", invocation).NameSyntax as GenericNameSyntax
-        where name is not null
-        let type = graph.Types.Close(
-            graph.Program.GetModel(name.SyntaxTree).GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type,
-            null
-        )
-        where type is { IsSource: true }
-        from handler in graph.Types.GetImplementations(type)
-        select handler;
+    private static IEnumerable<ClosedType> FindSubscribers(CallGraph graph)
+    {
+        return SubscribeMethodNames.SelectMany(graph.Program.GetInvocations).SelectMany(FindHandlers);
+
+        IEnumerable<ClosedType> FindHandlers(InvocationExpressionSyntax invocation)
+        {
+            var call = new EvaluatedCall(CallKind.Method, Name: "", invocation);
+            if (call.NameSyntax is not GenericNameSyntax name)
+            {
+                return [];
+            }
+
+            var symbol = graph.Program.GetModel(name.SyntaxTree).GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type;
+            var type = graph.Types.Close(symbol, bindings: null);
+            return type is { IsSource: true } ? graph.Types.GetImplementations(type) : [];
+        }
+    }
 
     private static List<ClosedMethod> GetContractMethods(ClosedType type) =>
         [

@@ -215,16 +215,22 @@ internal sealed class ExceptionFlow(CallGraph graph)
         {
             foreach (var (outage, details) in GetOutagesAt(edge, since).ToList())
             {
-                var outcomes =
-                    edge.Point is null || outage.MaxStrength < CallDependencyStrength.Unknown || outage.Effect is MarkerValue
-                        ? [new(outage.Effect, Condition.True)]
-                        : GetOutcomesAfterFailure(node, edge.Point, outage.Effect, outage.Dependency);
-                foreach (var outcome in outcomes)
+                foreach (var outcome in GetOutageOutcomes(node, edge, outage))
                 {
                     AddOutage(node, outage, details, outcome);
                 }
             }
         }
+    }
+
+    private IReadOnlyList<FailureOutcome> GetOutageOutcomes(CallNode node, CallEdge edge, Outage outage)
+    {
+        if (edge.Point is null || outage.MaxStrength < CallDependencyStrength.Unknown || outage.Effect is MarkerValue)
+        {
+            return [new(outage.Effect, Condition.True)];
+        }
+
+        return GetOutcomesAfterFailure(node, edge.Point, outage.Effect, outage.Dependency);
     }
 
     /// <summary>Returns the version of the callee's last change, or 0 for a remote call or an unsolved callee.</summary>

@@ -144,11 +144,12 @@ internal sealed class LocalExceptionFlow
 
             ErrorExitAttribution.AttributeExits(_node.Context!.Body.Graph, scenario);
             var outcome = ClassifyOutcome(scenario);
-            return new(
-                outcome == CallOutcome.Rethrows && scenario.HasContinuation && handlers.Count == 0
-                    ? CallOutcome.Propagates
-                    : outcome
-            )
+            if (outcome == CallOutcome.Rethrows && scenario.HasContinuation && handlers.Count == 0)
+            {
+                outcome = CallOutcome.Propagates;
+            }
+
+            return new(outcome)
             {
                 Handlers = handlers,
                 IsRepeated = scenario.IsRepeated,

@@ -14,19 +14,14 @@ internal static class OutageExceptions
         IEnumerable<string> names = dependency.ExceptionTypeNames;
         if (!names.Any())
         {
-            var library = dependency.Library is { Exceptions.Length: > 0 } own
-                ? own
-                : graph
-                    .Dependencies.Models.Libraries.Where(other =>
-                        other.Server == dependency.Server && other.Exceptions.Length > 0
-                    )
-                    .OrderBy(other => other.Vendor is not null || other.HasClients)
-                    .FirstOrDefault();
-            names = library?.Exceptions ?? [];
+            names = FindLibraryWithExceptions(dependency, graph)?.Exceptions ?? [];
         }
 
         var types = names.Select(graph.Types.GetByName).ToList();
-        types = types.Exists(type => !type.IsMissing) ? types.FindAll(type => !type.IsMissing) : types;
+        if (types.Exists(type => !type.IsMissing))
+        {
+            types.RemoveAll(type => type.IsMissing);
+        }
 
         // Entity Framework Core wraps the failures that its provider considers transient.
         if (dependency.IsDbContext && types.Count > 0)
@@ -35,6 +30,19 @@ internal static class OutageExceptions
         }
 
         return new(new(types), IsOutage: true);
+    }
+
+    private static Library? FindLibraryWithExceptions(RemoteDependency dependency, CallGraph graph)
+    {
+        if (dependency.Library is { Exceptions.Length: > 0 } own)
+        {
+            return own;
+        }
+
+        return graph
+            .Dependencies.Models.Libraries.Where(other => other.Server == dependency.Server && other.Exceptions.Length > 0)
+            .OrderBy(other => other.Vendor is not null || other.HasClients)
+            .FirstOrDefault();
     }
 
     /// <summary>Wraps an exception as a blocking wait or a parallel loop does.</summary>
@@ -54,16 +62,27 @@ internal static class OutageExceptions
 
         if (thrown.Types.Count == 0)
         {
-            var isOfOtherLibrary = graph.Dependencies.Models.Libraries.Any(library => library.Exceptions.Any(type!.HasName));
-            return
-                thrown.IsOutage
-                && (type!.IsSource || (type.IsSystem && !IsNetworkException(type)) || (isOfOtherLibrary && !type.IsSystem))
-                ? false
-                : null;
+            return thrown.IsOutage && IsUnrelatedToOutage(type!, graph) ? false : null;
         }
 
         var results = thrown.Types.Select(own => IsCaughtBy(own, type!)).Distinct().ToList();
         return results is [var only] ? only : null;
+    }
+
+    private static bool IsUnrelatedToOutage(ClosedType exceptionType, CallGraph graph)
+    {
+        if (exceptionType.IsSource)
+        {
+            return true;
+        }
+
+        if (exceptionType.IsSystem)
+        {
+            return !IsNetworkException(exceptionType);
+        }
+
+        var isOfOtherLibrary = graph.Dependencies.Models.Libraries.Any(library => library.Exceptions.Any(exceptionType.HasName));
+        return isOfOtherLibrary;
     }
 
     /// <summary>Returns true for a handler that can catch the outage of some dependency.</summary>
@@ -118,11 +137,12 @@ internal static class OutageExceptions
         }
 
         var hasMissingBase = thrownType.Supertypes.Any(type => type.IsMissing);
-        return
-            hasMissingBase
-            && !caughtType.IsSource
-            && (caughtType.Name == "DbException" || string.CompareOrdinal(thrownType.Name, 0, caughtType.Name, 0, 4) == 0)
-            ? null
-            : false;
+        if (!hasMissingBase || caughtType.IsSource)
+        {
+            return false;
+        }
+
+        var hasCommonPrefix = string.CompareOrdinal(thrownType.Name, 0, caughtType.Name, 0, length: 4) == 0;
+        return caughtType.Name == "DbException" || hasCommonPrefix ? null : false;
     }
 }

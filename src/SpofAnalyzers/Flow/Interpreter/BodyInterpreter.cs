@@ -289,23 +289,42 @@ internal sealed partial class BodyInterpreter
     private bool TryUnrollLoop(BlockWorklist outer)
     {
         var head = _block;
-        if (
-            _scenario is not null
-            || head.BranchValue
-                is not IInvocationOperation { IsImplicit: true, TargetMethod.Name: "MoveNext", Instance: { } enumerator }
-            || enumerator is not IFlowCaptureReferenceOperation { Id: var id }
-            || _state[id] is not Instance { Elements: { } elements, Type: null }
-            || head is not { ConditionalSuccessor: { } done, FallThroughSuccessor.Destination: { } first }
-            || GetLastLoopBlock(head) is not { } last
-        )
+        if (_scenario is not null)
+        {
+            return false;
+        }
+
+        if (head.BranchValue is not IInvocationOperation { IsImplicit: true, TargetMethod.Name: "MoveNext" } moveNext)
+        {
+            return false;
+        }
+
+        if (moveNext.Instance is not IFlowCaptureReferenceOperation { Id: var id })
+        {
+            return false;
+        }
+
+        if (_state[id] is not Instance { Elements: { } elements, Type: null })
+        {
+            return false;
+        }
+
+        if (head is not { ConditionalSuccessor: { } done, FallThroughSuccessor.Destination: { } first })
+        {
+            return false;
+        }
+
+        if (GetLastLoopBlock(head) is not { } last)
         {
             return false;
         }
 
         var outerIteration = _iteration;
         FlowState? state = _state;
+
         // An unknown element represents any number of elements, so it is evaluated twice to see its own effects.
-        foreach (var element in elements.Concat(elements.Where(element => element.Value.IsUnknown).Take(1)).ToList())
+        var repeatedElement = elements.Where(element => element.Value.IsUnknown).Take(1);
+        foreach (var element in elements.Concat(repeatedElement).ToList())
         {
             if (state is null)
             {
@@ -326,11 +345,8 @@ internal sealed partial class BodyInterpreter
                     outer.Enqueue(source, target, end);
                 }
             });
-            inner.Enqueue(
-                -1,
-                first.Ordinal,
-                state.WithCondition(element.Condition).Set(id, CollectionIntrinsics.CreateEnumerator(element))
-            );
+            var start = state.WithCondition(element.Condition).Set(id, CollectionIntrinsics.CreateEnumerator(element));
+            inner.Enqueue(source: -1, first.Ordinal, start);
             RunWorklist(inner);
             state = element.Value.IsUnknown && next is not null ? state.Widen(next) : next;
         }

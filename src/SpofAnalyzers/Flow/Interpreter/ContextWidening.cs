@@ -27,15 +27,17 @@ internal static class ContextWidening
     }
 
     /// <summary>Widens a delegate's captured values to their types, so that each lambda has finitely many closures.</summary>
-    public static Function ReduceCapturesToTypes(Function function, CallScope scope) =>
-        function is Closure closure
-            ? new Closure(
-                closure.Body,
-                WidenOptions(closure.This, value => ReduceToType(value, scope)),
-                closure.Types,
-                WidenCaptures(closure.Captures, value => ReduceToType(value, scope))
-            )
-            : function;
+    public static Function ReduceCapturesToTypes(Function function, CallScope scope)
+    {
+        if (function is not Closure closure)
+        {
+            return function;
+        }
+
+        var receiver = WidenOptions(closure.This, value => ReduceToType(value, scope));
+        var captures = WidenCaptures(closure.Captures, value => ReduceToType(value, scope));
+        return new Closure(closure.Body, receiver, closure.Types, captures);
+    }
 
     /// <summary>Returns true if a value is, or contains, something that can decide which remote calls are made.</summary>
     /// <param name="value">The value.</param>

@@ -64,10 +64,18 @@ internal static class ValueOperators
             return true;
         }
 
-        var isComplete = other.IsSource || !(other.IsMissing || type.Supertypes.Any(supertype => supertype.IsMissing));
-        return type.IsParameter || !(isComplete || type.Supertypes.All(supertype => supertype.IsSource || supertype.IsSystem))
-            ? null
-            : false;
+        if (type.IsParameter)
+        {
+            return null;
+        }
+
+        var isComplete = other.IsSource || (!other.IsMissing && !type.Supertypes.Any(supertype => supertype.IsMissing));
+        if (isComplete || type.Supertypes.All(supertype => supertype.IsSource || supertype.IsSystem))
+        {
+            return false;
+        }
+
+        return null;
     }
 
     private static SymbolicBoolean CreateConstantTest(bool? result) => SymbolicBoolean.From(Value.FromBoolean(result));

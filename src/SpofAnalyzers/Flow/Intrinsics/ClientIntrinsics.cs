@@ -141,12 +141,15 @@ internal sealed class ClientIntrinsics : IIntrinsic
             .FirstOrDefault(instance => instance.Connection is not null);
 
     /// <summary>Returns the connection for a static facade, such as that of a job store.</summary>
-    private static ClientConnection? FindStaticFacadeConnection(ClosedType owner, EvaluatedCall call, DependencyTable table) =>
-        call.Kind == CallKind.Method
-        && table.FindByType(owner) is { } connection
-        && IsModeledAsRemote(connection, owner.Name, call.Name)
-            ? connection
-            : null;
+    private static ClientConnection? FindStaticFacadeConnection(ClosedType owner, EvaluatedCall call, DependencyTable table)
+    {
+        if (call.Kind != CallKind.Method || table.FindByType(owner) is not { } connection)
+        {
+            return null;
+        }
+
+        return IsModeledAsRemote(connection, owner.Name, call.Name) ? connection : null;
+    }
 
     private static bool IsModeledAsRemote(ClientConnection connection, string? type, string method) =>
         connection.Candidates.Any(candidate => candidate.Library?.RemoteCalls?.Contains(type ?? "", method) == true);
@@ -234,9 +237,12 @@ internal sealed class ClientIntrinsics : IIntrinsic
         if (Array.Exists(apis, api => api.TakesConnectionOrServiceName))
         {
             var isConnectionName = Array.Exists(apis, api => api.Address.Form == AddressKind.ConnectionName);
-            return isConnectionName && call[0].AsString is { } name && IsConnectionName(name)
-                ? new Setting("ConnectionStrings:" + name)
-                : null;
+            if (!isConnectionName || call[0].AsString is not { } name)
+            {
+                return null;
+            }
+
+            return IsConnectionName(name) ? new Setting("ConnectionStrings:" + name) : null;
         }
 
         var byName = apis.SelectMany(api => api.Address.Parameters)
@@ -334,37 +340,58 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return true;
         }
 
-        if (
-            IsModeledAsRemote(connection, type, call.Name)
-            || call.DeclaringType is { IsSource: true }
-            || (connection.Server == Server.Grpc && type.EndsWith("Client", StringComparison.Ordinal))
-        )
+        if (IsModeledAsRemote(connection, type, call.Name) || call.DeclaringType is { IsSource: true })
         {
             return false;
         }
 
-        var result = call.ResultType is { IsMissing: false } known ? known.Name : "";
-        return result.EndsWith("Queryable", StringComparison.Ordinal)
-            || (QueryOperatorNames.Contains(call.Name) && call.DeclaringType?.Name is not nameof(Enumerable))
-            || (
-                Array.Exists(SettingsTypeSuffixes, suffix => type.EndsWith(suffix, StringComparison.Ordinal))
-                && !TaskIntrinsics.IsAwaited(call.Syntax)
-                && call.DeclaringType?.Name != "IMongoCollection"
-            )
-            || GetLibraries(connection, models)
-                .Any(library => library.LocalMembers.Contains(call.Name) || library.BuilderMembers.Contains(call.Name));
+        if (connection.Server == Server.Grpc && type.EndsWith("Client", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        if (BuildsQuery(call) || IsSettingsCall(call, type))
+        {
+            return true;
+        }
+
+        var libraries = GetLibraries(connection, models);
+        return libraries.Any(library => library.LocalMembers.Contains(call.Name) || library.BuilderMembers.Contains(call.Name));
     }
+
+    private static bool BuildsQuery(EvaluatedCall call)
+    {
+        if (call.ResultType is { IsMissing: false } result && result.Name.EndsWith("Queryable", StringComparison.Ordinal))
+        {
+            return true;
+        }
+
+        return QueryOperatorNames.Contains(call.Name) && call.DeclaringType?.Name is not nameof(Enumerable);
+    }
+
+    private static bool IsSettingsCall(EvaluatedCall call, string receiverTypeName) =>
+        Array.Exists(SettingsTypeSuffixes, suffix => receiverTypeName.EndsWith(suffix, StringComparison.Ordinal))
+        && !TaskIntrinsics.IsAwaited(call.Syntax)
+        && call.DeclaringType?.Name != "IMongoCollection";
 
     /// <summary>Returns the models that describe the members of a client.</summary>
     private static IEnumerable<Library> GetLibraries(ClientConnection connection, LibraryModels models)
     {
         var own = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>().FirstOrDefault();
-        return models.Libraries.Where(library =>
-            library == own
-            || (library.Server == connection.Server && (own is null || library.Namespaces.Intersect(own.Namespaces).Any()))
-            || (library.ContextCalls.Length > 0 && connection.IsDbContext)
-            || (library.Server == Server.Database && (connection.IsDbContext || connection.Server?.Kind == ServerKind.Database))
-        );
+        return models.Libraries.Where(library => library == own || IsRelatedLibrary(library) || DescribesDatabaseAccess(library));
+
+        bool IsRelatedLibrary(Library library) =>
+            library.Server == connection.Server && (own is null || library.Namespaces.Intersect(own.Namespaces).Any());
+
+        bool DescribesDatabaseAccess(Library library)
+        {
+            if (connection.IsDbContext)
+            {
+                return library.ContextCalls.Length > 0 || library.Server == Server.Database;
+            }
+
+            return library.Server == Server.Database && connection.Server?.Kind == ServerKind.Database;
+        }
     }
 
     /// <summary>Adds a remote call, and returns the client that it yields or an unknown value.</summary>

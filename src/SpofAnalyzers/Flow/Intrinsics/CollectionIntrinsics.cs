@@ -258,13 +258,19 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             element.Condition
         ));
 
-    private static IEnumerable<Element> Flatten(List<Element> elements, EvaluatedCall call, CallScope scope) =>
-        from pair in elements.Zip(Project(elements, call[0], scope), (outer, inner) => (Outer: outer, Inner: inner))
-        from element in GetElements(pair.Inner.Value, scope)
-        let value = call.Arguments.Length > 1
-            ? scope.WithCallbackMode().Invoke(call[1], pair.Outer.Value, element.Value)
-            : element.Value
-        select new Element(value, element.Condition.And(pair.Outer.Condition));
+    private static IEnumerable<Element> Flatten(List<Element> elements, EvaluatedCall call, CallScope scope)
+    {
+        var collections = Project(elements, call[0], scope);
+        var pairs = elements.Zip(collections, (outer, inner) => (Outer: outer, Inner: inner));
+        return from pair in pairs from element in GetElements(pair.Inner.Value, scope) select SelectResult(pair.Outer, element);
+
+        Element SelectResult(Element outer, Element inner)
+        {
+            var hasResultSelector = call.Arguments.Length > 1;
+            var value = hasResultSelector ? scope.WithCallbackMode().Invoke(call[1], outer.Value, inner.Value) : inner.Value;
+            return new Element(value, inner.Condition.And(outer.Condition));
+        }
+    }
 
     private static IEnumerable<Element> EvaluateToDictionary(List<Element> elements, EvaluatedCall call, CallScope scope) =>
         (EvaluatedCall.IsFunction(call[1]) ? Project(elements, call[1], scope) : elements).Zip(

@@ -91,13 +91,15 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
             .Map(value => hasDefault && value is Setting setting ? setting.WithDefault(fallback) : value);
     }
 
-    private static Value EvaluateGet(Setting section, ClosedType? type, CallScope scope) =>
-        type is null || type.IsScalar || type.IsSystem
-            ? section with
-            {
-                IsSection = false,
-            }
-            : scope.Graph.Services.Options.GetBoundObject(type, section);
+    private static Value EvaluateGet(Setting section, ClosedType? type, CallScope scope)
+    {
+        if (type is null || type.IsScalar || type.IsSystem)
+        {
+            return section with { IsSection = false };
+        }
+
+        return scope.Graph.Services.Options.GetBoundObject(type, section);
+    }
 
     private static Value EvaluateBind(Setting root, EvaluatedCall call)
     {

@@ -10,12 +10,7 @@ internal static class HttpClientIntrinsics
     /// <summary>Returns the route that a request calls, without host and query; null if its path is unknown.</summary>
     public static string? GetRoute(string? verb, Value? url)
     {
-        // A setting at the start of the URL is the base address, which is not part of the route.
-        url =
-            url is TextValue { Parts: [Setting or TextHole, Constant { Content: string rest }, ..] } text
-            && (text.Parts[0] is Setting || rest.StartsWith("/api", StringComparison.Ordinal))
-                ? TextIntrinsics.Concat([.. text.Parts.Skip(1)])
-                : url;
+        url = RemoveBaseAddress(url);
         if (verb is null || url is null || TextIntrinsics.ToTemplate(url) is not { } uri)
         {
             return null;
@@ -33,6 +28,18 @@ internal static class HttpClientIntrinsics
         // The Dapr sidecar is called at "v1.0/invoke/APP/method/PATH".
         path = path.Split(['/'], 5) is ["v1.0", "invoke", _, "method", var inner] ? inner : path;
         return path.Length == 0 ? null : RouteNames.Redact(verb.ToUpperInvariant() + " /" + path);
+    }
+
+    /// <summary>Removes a setting at the start of the URL. It is the base address, which is not part of the route.</summary>
+    private static Value? RemoveBaseAddress(Value? url)
+    {
+        if (url is not TextValue { Parts: [Setting or TextHole, Constant { Content: string rest }, ..] } text)
+        {
+            return url;
+        }
+
+        var startsWithBaseAddress = text.Parts[0] is Setting || rest.StartsWith("/api", StringComparison.Ordinal);
+        return startsWithBaseAddress ? TextIntrinsics.Concat([.. text.Parts.Skip(1)]) : url;
     }
 
     private static string GetHost(string origin) => origin.Substring(origin.LastIndexOfAny(['/', '@']) + 1).Split(':')[0];

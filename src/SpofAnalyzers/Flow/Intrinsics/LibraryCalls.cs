@@ -154,7 +154,9 @@ internal static class LibraryCalls
         {
             // The library can change its own objects at any time.
             var isFixed = instance.Type?.Symbol is { IsAnonymousType: true } or { IsTupleType: true } || scope.IsStartup;
-            return stored.Map(value => value == Value.Unassigned || (value is Constant && !isFixed) ? Value.Unknown : value);
+            return stored.Map(value => IsKnown(value) ? value : Value.Unknown);
+
+            bool IsKnown(Value value) => value != Value.Unassigned && (isFixed || value is not Constant);
         }
 
         if (instance.Section is { } section)
@@ -168,23 +170,33 @@ internal static class LibraryCalls
         }
 
         var child = CreateResult(call, call.ResultType, scope);
-        return child.IsUnknown ? child : instance.Members[call.Name] = child;
+        if (!child.IsUnknown)
+        {
+            instance.Members[call.Name] = child;
+        }
+
+        return child;
     }
 
     /// <summary>
     /// Returns the name of a static member of a library type, such as a scheme name that a missing package declares.
     /// </summary>
-    private static EnumMember? ReadUnresolvedConstant(EvaluatedCall call) =>
-        call
-            is {
-                IsBound: false,
-                ReceiverType.IsMissing: true,
-                Syntax: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax owner }
-            }
-        && owner.Identifier.ValueText == call.ReceiverType.Name
-        && owner.Identifier.ValueText.EndsWith("Defaults", StringComparison.Ordinal)
-            ? new(owner.Identifier.ValueText)
-            : null;
+    private static EnumMember? ReadUnresolvedConstant(EvaluatedCall call)
+    {
+        if (call is not { IsBound: false, ReceiverType.IsMissing: true })
+        {
+            return null;
+        }
+
+        if (call.Syntax is not MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax owner })
+        {
+            return null;
+        }
+
+        var ownerName = owner.Identifier.ValueText;
+        var isDefaultsType = ownerName == call.ReceiverType.Name && ownerName.EndsWith("Defaults", StringComparison.Ordinal);
+        return isDefaultsType ? new(ownerName) : null;
+    }
 
     private static Value EvaluateWrite(EvaluatedCall call, CallScope scope)
     {
@@ -297,11 +309,16 @@ internal static class LibraryCalls
         var parameters = method
             .Parameters.Where(parameter => SymbolEqualityComparer.Default.Equals(parameter.Type, result))
             .ToList();
-        var isGuard =
-            parameters is [{ IsOptional: false }] && !method.Parameters.Any(parameter => parameter.Name == "defaultValue");
-        return isGuard && !(method.IsExtensionMethod && parameters[0].Ordinal == 0)
-            ? call.FindArgument(parameters[0].Name)
-            : null;
+        if (
+            parameters is not [{ IsOptional: false } guarded]
+            || method.Parameters.Any(parameter => parameter.Name == "defaultValue")
+        )
+        {
+            return null;
+        }
+
+        var isReceiver = method.IsExtensionMethod && guarded.Ordinal == 0;
+        return isReceiver ? null : call.FindArgument(guarded.Name);
     }
 
     /// <summary>Returns true if the callback configures a library, or false if it handles requests.</summary>

@@ -61,16 +61,24 @@ internal sealed class MediatorIntrinsics : IIntrinsic
     {
         var instance = scope.Graph.Services.Activate(handler, scope.WithCallbackMode());
         var messageType = (message as Instance)?.Type;
-        var results =
-            from name in mediator.HandlerMethods
-            from method in MemberLookup.FindByName(handler, name)
-            where
-                method.Method.Parameters is [var first, ..]
-                && CanAcceptMessage(scope.Types.Close(first.Type, method.Owner.Bindings), messageType)
-            select new GuardedValue(
-                scope.CallMethod(instance, method, (parameter, _) => parameter.Ordinal == 0 ? message : Value.NextStep),
-                Condition.True
-            );
+        var results = new List<GuardedValue>();
+        foreach (var method in mediator.HandlerMethods.SelectMany(name => MemberLookup.FindByName(handler, name)))
+        {
+            if (method.Method.Parameters is not [var first, ..])
+            {
+                continue;
+            }
+
+            var parameterType = scope.Types.Close(first.Type, method.Owner.Bindings);
+            if (CanAcceptMessage(parameterType, messageType))
+            {
+                var result = scope.CallMethod(instance, method, (parameter, _) =>
+                    parameter.Ordinal == 0 ? message : Value.NextStep
+                );
+                results.Add(new GuardedValue(result, Condition.True));
+            }
+        }
+
         return Union.Create([.. results]);
     }
 

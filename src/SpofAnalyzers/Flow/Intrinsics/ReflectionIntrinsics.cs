@@ -144,13 +144,12 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
     private static Instance ToSequence(IEnumerable<ClosedType> types) =>
         Instance.CreateSequence(types.Select(type => new TypeValue(type)));
 
-    private static Value FindInterface(ClosedType type, string name) =>
-        type
-            .Supertypes.Skip(1)
-            .FirstOrDefault(contract => contract.Symbol.MetadataName == name.Substring(name.LastIndexOf('.') + 1))
-            is { } found
-            ? new TypeValue(found)
-            : Value.Null;
+    private static Value FindInterface(ClosedType type, string name)
+    {
+        var simpleName = name.Substring(name.LastIndexOf('.') + 1);
+        var found = type.Supertypes.Skip(1).FirstOrDefault(contract => contract.Symbol.MetadataName == simpleName);
+        return found is null ? Value.Null : new TypeValue(found);
+    }
 
     private static IEnumerable<ClosedType> GetTypeArguments(EvaluatedCall call, CallScope scope) =>
         call

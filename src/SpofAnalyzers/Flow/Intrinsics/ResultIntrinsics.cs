@@ -143,22 +143,37 @@ internal sealed class ResultIntrinsics : IIntrinsic
 
     private static bool IsErrorResponse(EvaluatedCall call) =>
         ErrorResponseNames.Contains(call.Name)
-        || (
-            FailureFactoryNames.Contains(call.Name)
-            && call.ReceiverType?.Name is { } owner
-            && (owner == "Error" || owner.EndsWith("Result", StringComparison.Ordinal))
-        )
-        || (call is { Name: "ObjectResult", Arguments: [{ Value: ErrorValue }] })
-        || (call.Name is "StatusCode" or "StatusCodeResult" or "HttpResponseMessage" && IsErrorStatus(call[0]))
-        || (
-            call.FindArgument("statusCode") is { } status
+        || IsFailureFactoryCall(call)
+        || call is { Name: "ObjectResult", Arguments: [{ Value: ErrorValue }] }
+        || HasErrorStatusArgument(call)
+        || IsErrorViewOrRedirect(call);
+
+    private static bool IsFailureFactoryCall(EvaluatedCall call)
+    {
+        if (!FailureFactoryNames.Contains(call.Name) || call.ReceiverType?.Name is not { } owner)
+        {
+            return false;
+        }
+
+        return owner == "Error" || owner.EndsWith("Result", StringComparison.Ordinal);
+    }
+
+    private static bool HasErrorStatusArgument(EvaluatedCall call)
+    {
+        var takesStatusFirst = call.Name is "StatusCode" or "StatusCodeResult" or "HttpResponseMessage";
+        if (takesStatusFirst && IsErrorStatus(call[0]))
+        {
+            return true;
+        }
+
+        return call.FindArgument("statusCode") is { } status
             && IsErrorStatus(status)
-            && !call.Name.StartsWith("Produces", StringComparison.Ordinal)
-        )
-        || (
-            IsViewOrRedirect(call.Name)
-            && call.ArgumentValues.Any(value => value.AsString?.EndsWith("Error", StringComparison.OrdinalIgnoreCase) == true)
-        );
+            && !call.Name.StartsWith("Produces", StringComparison.Ordinal);
+    }
+
+    private static bool IsErrorViewOrRedirect(EvaluatedCall call) =>
+        IsViewOrRedirect(call.Name)
+        && call.ArgumentValues.Any(value => value.AsString?.EndsWith("Error", StringComparison.OrdinalIgnoreCase) == true);
 
     private static bool IsViewOrRedirect(string name) => name == "View" || name.StartsWith("Redirect", StringComparison.Ordinal);
 

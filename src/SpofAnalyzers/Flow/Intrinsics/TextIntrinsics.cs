@@ -191,20 +191,24 @@ internal sealed class TextIntrinsics : IIntrinsic
 
     private static Value EvaluateEquals(EvaluatedCall call)
     {
-        var operands = (
-            call.Method?.IsStatic == true || call.Receiver is null
-                ? call.ArgumentValues
-                : call.ArgumentValues.Prepend(call.Receiver)
-        ).ToList();
+        var operands = call.ArgumentValues.ToList();
+        if (call.Method?.IsStatic != true && call.Receiver is not null)
+        {
+            operands.Insert(0, call.Receiver);
+        }
+
         if (operands is not [var left, var right, ..])
         {
             return Value.Unknown;
         }
 
         var ignoresCase = operands.Count > 2 && operands[2] is not EnumMember { Name: nameof(StringComparison.Ordinal) };
-        return ignoresCase && left.AsString is { } first && right.AsString is { } second
-            ? Value.FromBoolean(first.Equals(second, StringComparison.OrdinalIgnoreCase))
-            : ValueOperators.TestEqual(left, right).Simplify();
+        if (ignoresCase && left.AsString is { } first && right.AsString is { } second)
+        {
+            return Value.FromBoolean(first.Equals(second, StringComparison.OrdinalIgnoreCase));
+        }
+
+        return ValueOperators.TestEqual(left, right).Simplify();
     }
 
     private static Value? EvaluateStaticCall(EvaluatedCall call, string? owner, CallScope scope) =>

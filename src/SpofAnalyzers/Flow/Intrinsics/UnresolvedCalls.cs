@@ -44,16 +44,19 @@ internal static class UnresolvedCalls
         }
 
         // In a class with a missing base class, an unknown name is usually an inherited property.
-        var inherits = (scope.Node.Context?.This as Instance)?.Type?.Supertypes.Any(type => type.IsMissing) == true;
-        var isStatic =
-            call.Syntax
-                is InvocationExpressionSyntax
-                {
-                    Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name }
-                }
-            && name.Identifier.ValueText == call.ReceiverType?.Name;
-        return isStatic && !inherits && call.ReceiverType is { IsMissing: true } owner ? owner : null;
+        var currentType = (scope.Node.Context?.This as Instance)?.Type;
+        if (currentType is not null && currentType.Supertypes.Any(type => type.IsMissing))
+        {
+            return null;
+        }
+
+        return IsCalledOnTypeName(call) && call.ReceiverType is { IsMissing: true } owner ? owner : null;
     }
+
+    private static bool IsCalledOnTypeName(EvaluatedCall call) =>
+        call.Syntax is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access }
+        && access.Expression is IdentifierNameSyntax name
+        && name.Identifier.ValueText == call.ReceiverType?.Name;
 
     /// <summary>
     /// Returns true for an asynchronous method that the source does not declare. A synchronous one is usually an extension

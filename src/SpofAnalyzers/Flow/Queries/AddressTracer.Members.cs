@@ -116,43 +116,16 @@ internal sealed partial class AddressTracer
         switch (method.Name)
         {
             case "GetConnectionString" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
-                return ResolveSection(receiver) is { } section && ResolveKeyArgument(call) is { } name
-                    ? CreateConfigurationAddress(
-                        ConfigurationApi.CombineKeys(section, ConfigurationKey.ConnectionStringsPrefix + name),
-                        call
-                    )
-                    : CreateUnknownAddress("the connection string name is computed at run time", call);
+                return TraceGetConnectionString(call, receiver);
             case "GetValue" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
-                return ResolveSection(receiver) is { } parent && ResolveKeyArgument(call) is { } key
-                    ? ApplyDefaultValueArgument(CreateConfigurationAddress(ConfigurationApi.CombineKeys(parent, key), call), call)
-                    : CreateUnknownAddress("the configuration key is computed at run time", call);
+                return TraceGetValue(call, receiver);
             case "Get" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
                 return ResolveSection(receiver) is { Length: > 0 } own
                     ? CreateConfigurationAddress(own, call)
                     : CreateUnknownAddress("the configuration key is computed at run time", call);
             case "GetEnvironmentVariable" when method.ContainingType.Name == "Environment":
-                return call.Arguments.Length > 0 && ResolveConstantString(call.Arguments[0].Value) is { } variable
-                    ? new AddressFact
-                    {
-                        Source = AddressSource.EnvironmentVariable,
-                        Key = variable,
-                        Location = call.Syntax.GetLocation(),
-                    }
-                    : CreateUnknownAddress("the environment variable name is computed at run time", call);
-            case "Select"
-                when call.Arguments is [var items, var selector]
-                    && ObjectPropertyValues.GetLambda(selector.Value)
-                        is {
-                            Body.Operations: [
-                                IReturnOperation
-                                {
-                                    ReturnedValue: IObjectCreationOperation
-                                    {
-                                        Arguments: [{ Value: IParameterReferenceOperation }, ..]
-                                    }
-                                },
-                            ]
-                        }:
+                return TraceGetEnvironmentVariable(call);
+            case "Select" when call.Arguments is [var items, var selector] && CreatesObjectFromParameter(selector.Value):
                 return TraceValue(items.Value);
             case "ToArray" or "ToList" or "AsEnumerable" when GetReceiver(call) is { } list:
                 return TraceValue(list);
@@ -168,18 +141,82 @@ internal sealed partial class AddressTracer
             or "ParseMultiple"
                 when method.ContainingType.Name is "IPAddress" or "IPEndPoint" or "AmqpTcpEndpoint" && call.Arguments.Length > 0:
                 return TraceValue(call.Arguments[0].Value);
-            case "Join"
-                when method.ContainingType.SpecialType == SpecialType.System_String
-                    && call.Arguments[0].Value.ConstantValue.Value is "/" or '/'
-                    && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [_, var start, _, ..] }
-                    && SourceOperations.Get(_context).GetOperation(start.Expression, _cancellationToken) is { } first:
-                return TracePartiallyConstantString("", first, call);
+            case "Join" when FindFirstJoinedPathSegment(call) is { } first:
+                return TracePartiallyConstantString(constantPrefix: "", first, call);
             case "Format" or "Concat" when method.ContainingType.SpecialType == SpecialType.System_String:
                 return TraceFormatOrConcat(call);
         }
 
         var result = TraceSourceMethod(call);
-        return result.Source == AddressSource.Unknown ? TraceRequiredValueHelper(call) ?? result : result;
+        if (result.Source != AddressSource.Unknown)
+        {
+            return result;
+        }
+
+        return TraceRequiredValueHelper(call) ?? result;
+    }
+
+    private AddressFact TraceGetConnectionString(IInvocationOperation call, IOperation configuration)
+    {
+        if (ResolveSection(configuration) is not { } section || ResolveKeyArgument(call) is not { } name)
+        {
+            return CreateUnknownAddress("the connection string name is computed at run time", call);
+        }
+
+        var key = ConfigurationApi.CombineKeys(section, ConfigurationKey.ConnectionStringsPrefix + name);
+        return CreateConfigurationAddress(key, call);
+    }
+
+    private AddressFact TraceGetValue(IInvocationOperation call, IOperation configuration)
+    {
+        if (ResolveSection(configuration) is not { } section || ResolveKeyArgument(call) is not { } key)
+        {
+            return CreateUnknownAddress("the configuration key is computed at run time", call);
+        }
+
+        var address = CreateConfigurationAddress(ConfigurationApi.CombineKeys(section, key), call);
+        return ApplyDefaultValueArgument(address, call);
+    }
+
+    private AddressFact TraceGetEnvironmentVariable(IInvocationOperation call)
+    {
+        if (call.Arguments.Length == 0 || ResolveConstantString(call.Arguments[0].Value) is not { } variable)
+        {
+            return CreateUnknownAddress("the environment variable name is computed at run time", call);
+        }
+
+        return new AddressFact
+        {
+            Source = AddressSource.EnvironmentVariable,
+            Key = variable,
+            Location = call.Syntax.GetLocation(),
+        };
+    }
+
+    /// <summary>Returns true for a lambda such as <c>host => new Uri(host)</c>.</summary>
+    private static bool CreatesObjectFromParameter(IOperation selector) =>
+        ObjectPropertyValues.GetLambda(selector) is { Body.Operations: [IReturnOperation statement] }
+        && statement.ReturnedValue is IObjectCreationOperation { Arguments: [{ Value: IParameterReferenceOperation }, ..] };
+
+    /// <summary>Returns <c>first</c> in <c>string.Join("/", first, second)</c>; null for other calls.</summary>
+    private IOperation? FindFirstJoinedPathSegment(IInvocationOperation join)
+    {
+        if (join.TargetMethod.ContainingType.SpecialType != SpecialType.System_String)
+        {
+            return null;
+        }
+
+        if (join.Arguments[0].Value.ConstantValue.Value is not ("/" or '/'))
+        {
+            return null;
+        }
+
+        if (join.Syntax is not InvocationExpressionSyntax { ArgumentList.Arguments: [_, var first, _, ..] })
+        {
+            return null;
+        }
+
+        return SourceOperations.Get(_context).GetOperation(first.Expression, _cancellationToken);
     }
 
     /// <summary>Traces helpers such as <c>GetRequiredValue</c> by name, because they are usually in a shared project.</summary>
@@ -191,14 +228,22 @@ internal sealed partial class AddressTracer
             "GetRequiredValue" or "GetRequired" => "",
             _ => null,
         };
-        return
-            prefix is not null
-            && GetReceiver(call) is { } receiver
-            && ConfigurationApi.IsConfiguration(receiver.Type)
-            && ResolveSection(receiver) is { } section
-            && ResolveKeyArgument(call) is { } name
-            ? CreateConfigurationAddress(ConfigurationApi.CombineKeys(section, prefix + name), call)
-            : null;
+        if (prefix is null)
+        {
+            return null;
+        }
+
+        if (GetReceiver(call) is not { } receiver || !ConfigurationApi.IsConfiguration(receiver.Type))
+        {
+            return null;
+        }
+
+        if (ResolveSection(receiver) is not { } section || ResolveKeyArgument(call) is not { } name)
+        {
+            return null;
+        }
+
+        return CreateConfigurationAddress(ConfigurationApi.CombineKeys(section, prefix + name), call);
     }
 
     /// <summary>Traces the value of a method with a single return, substituting the arguments for its parameters.</summary>
@@ -254,10 +299,15 @@ internal sealed partial class AddressTracer
         return fallback is null ? fact : ApplyFallback(fact, fallback.Value);
     }
 
-    private IOperation? FindGetterReturnValue(IPropertySymbol property) =>
-        property.IsVirtual || property.IsAbstract || property.IsOverride
-            ? null
-            : MemberWrites.Get(_context).GetSingleReturnValue(property.OriginalDefinition, _cancellationToken);
+    private IOperation? FindGetterReturnValue(IPropertySymbol property)
+    {
+        if (property.IsVirtual || property.IsAbstract || property.IsOverride)
+        {
+            return null;
+        }
+
+        return MemberWrites.Get(_context).GetSingleReturnValue(property.OriginalDefinition, _cancellationToken);
+    }
 
     /// <summary>Returns the receiver of an instance method or extension method call.</summary>
     private static IOperation? GetReceiver(IInvocationOperation call) => call.GetReceiver()?.UnwrapConversions();

@@ -95,27 +95,32 @@ internal sealed partial class AddressTracer
     {
         if (fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable && fact.Text is null)
         {
-            return fallback.UnwrapConversions() is IThrowOperation
-                ? fact
-                : TraceValue(fallback) switch
-                {
-                    { Source: AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable } other => fact with
-                    {
-                        Text = other.Text,
-                        FallbackAddress = other,
-                    },
-                    { Text: { } text } => fact with { Text = text },
-                    _ => fact,
-                };
+            return ApplySettingFallback(fact, fallback);
+        }
+
+        if (fact.Source != AddressSource.Unknown || fact.ParameterWithMultipleValues is not null)
+        {
+            return fact;
         }
 
         // If the key is computed, the fallback's configuration key is the best available indication of the address.
-        return
-            fact.Source == AddressSource.Unknown
-            && fact.ParameterWithMultipleValues is null
-            && TraceValue(fallback) is { Source: AddressSource.ConfigurationKey } usual
-            ? usual
-            : fact;
+        return TraceValue(fallback) is { Source: AddressSource.ConfigurationKey } usual ? usual : fact;
+    }
+
+    private AddressFact ApplySettingFallback(AddressFact setting, IOperation fallback)
+    {
+        if (fallback.UnwrapConversions() is IThrowOperation)
+        {
+            return setting;
+        }
+
+        var other = TraceValue(fallback);
+        if (other.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable)
+        {
+            return setting with { Text = other.Text, FallbackAddress = other };
+        }
+
+        return other.Text is { } text ? setting with { Text = text } : setting;
     }
 
     /// <summary>
@@ -304,16 +309,29 @@ internal sealed partial class AddressTracer
     }
 
     /// <summary>Returns the argument that a constructor initializer passes for the parameter: <c>: this([host])</c>.</summary>
-    private IOperation? FindConstructorInitializerArgument(IMethodSymbol called, IParameterSymbol parameter) =>
-        called.DeclaringSyntaxReferences is [var reference]
-        && reference.GetSyntax(_cancellationToken) is ConstructorDeclarationSyntax { Initializer: { } initializer }
-        && SourceOperations.Get(_context).GetOperation(initializer, _cancellationToken) is IInvocationOperation chained
-        && CrossCompilationSymbolComparer.Instance.Equals(
+    private IOperation? FindConstructorInitializerArgument(IMethodSymbol called, IParameterSymbol parameter)
+    {
+        if (called.DeclaringSyntaxReferences is not [var reference])
+        {
+            return null;
+        }
+
+        if (reference.GetSyntax(_cancellationToken) is not ConstructorDeclarationSyntax { Initializer: { } initializer })
+        {
+            return null;
+        }
+
+        if (SourceOperations.Get(_context).GetOperation(initializer, _cancellationToken) is not IInvocationOperation chained)
+        {
+            return null;
+        }
+
+        var declaresParameter = CrossCompilationSymbolComparer.Instance.Equals(
             chained.TargetMethod.OriginalDefinition,
             parameter.ContainingSymbol.OriginalDefinition
-        )
-            ? Callers.GetArgument(chained, parameter)
-            : null;
+        );
+        return declaresParameter ? Callers.GetArgument(chained, parameter) : null;
+    }
 
     private void AddToPath(IOperation place) => _path.Add(place.Syntax.GetLocation());
 
@@ -350,10 +368,14 @@ internal sealed partial class AddressTracer
     }
 
     /// <summary>Returns whether the host is a provider's sandbox or test host, or null if the text has no single host.</summary>
-    private static bool? IsSandboxHost(AddressFact address) =>
-        UriEndpointParser.Parse(address.Text ?? "") is { Endpoints: [var endpoint] }
-            ? endpoint
-                .Host.Split('.', '-')
-                .Any(word => word is "sandbox" or "test" or "apitest" or "staging" or "uat" or "playground")
-            : null;
+    private static bool? IsSandboxHost(AddressFact address)
+    {
+        if (UriEndpointParser.Parse(address.Text ?? "") is not { Endpoints: [var endpoint] })
+        {
+            return null;
+        }
+
+        var words = endpoint.Host.Split('.', '-');
+        return words.Any(word => word is "sandbox" or "test" or "apitest" or "staging" or "uat" or "playground");
+    }
 }

@@ -107,16 +107,29 @@ internal static class Callbacks
         IAnonymousFunctionOperation lambda,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        lambda.GetReceivingCall() is { } call
-        && lambda.GetAncestors().OfType<IArgumentOperation>().First().Parameter is { } callback
-        && SourceOperations.Get(context).GetMethodBody(call.TargetMethod, cancellationToken) is { } body
-        && body.Descendants()
-            .OfType<IParameterReferenceOperation>()
-            .Where(p => p.Parameter.Name == callback.Name)
-            .All(p =>
-                p.Parent is IInvocationOperation or IConditionalAccessOperation
-                && !p.IsInLoop()
-                && body.GetOperationsInSameFunction().Contains(p)
-            );
+    )
+    {
+        if (lambda.GetReceivingCall() is not { } call)
+        {
+            return false;
+        }
+
+        if (lambda.GetAncestors().OfType<IArgumentOperation>().First().Parameter is not { } callback)
+        {
+            return false;
+        }
+
+        if (SourceOperations.Get(context).GetMethodBody(call.TargetMethod, cancellationToken) is not { } body)
+        {
+            return false;
+        }
+
+        var uses = body.Descendants().OfType<IParameterReferenceOperation>().Where(p => p.Parameter.Name == callback.Name);
+        return uses.All(IsDirectCallOutsideLoop);
+
+        bool IsDirectCallOutsideLoop(IParameterReferenceOperation use) =>
+            use.Parent is IInvocationOperation or IConditionalAccessOperation
+            && !use.IsInLoop()
+            && body.GetOperationsInSameFunction().Contains(use);
+    }
 }

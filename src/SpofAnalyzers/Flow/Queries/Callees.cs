@@ -94,18 +94,16 @@ internal sealed class Callees
         code.DescendantsAndSelf().OfType<IInvocationOperation>();
 
     /// <summary>Returns the types in source that list the interface among their base types.</summary>
-    public List<INamedTypeSymbol> FindImplementations(INamedTypeSymbol contract, CancellationToken cancellationToken) =>
-        _context
-            .Sources.GetCompilationsThatCanReference(contract)
-            .SelectMany(c => c.SyntaxTrees)
-            .SelectMany(t => IdentifierSearch.FindIdentifiers(contract.Name, t, cancellationToken))
-            .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent)
-            .OfType<TypeDeclarationSyntax>()
-            .Select(declaration =>
-                _context.GetSemanticModel(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken)
-            )
+    public List<INamedTypeSymbol> FindImplementations(INamedTypeSymbol contract, CancellationToken cancellationToken)
+    {
+        var trees = _context.Sources.GetCompilationsThatCanReference(contract).SelectMany(c => c.SyntaxTrees);
+        var mentions = trees.SelectMany(t => IdentifierSearch.FindIdentifiers(contract.Name, t, cancellationToken));
+        var declarations = mentions.Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent).OfType<TypeDeclarationSyntax>();
+        return declarations
+            .Select(d => _context.GetSemanticModel(d.SyntaxTree).GetDeclaredSymbol(d, cancellationToken))
             .OfType<INamedTypeSymbol>()
             .ToList();
+    }
 
     private static IMethodSymbol?[] GetAccessors(IPropertyReferenceOperation use) =>
         use.Parent switch

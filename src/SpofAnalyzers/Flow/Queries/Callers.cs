@@ -260,16 +260,21 @@ internal sealed class Callers
         );
     }
 
-    private bool IsHiddenFromUnknownCode(IMethodSymbol target) =>
-        target.GetDeclaringClass() is { DeclaringSyntaxReferences.IsEmpty: false } type
-        && (
-            _context.Sources.HasAllCallers
-            || type.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal
-            || (
-                target.MethodKind != MethodKind.Constructor
-                && target.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal
-            )
-        );
+    private bool IsHiddenFromUnknownCode(IMethodSymbol target)
+    {
+        if (target.GetDeclaringClass() is not { DeclaringSyntaxReferences.IsEmpty: false } type)
+        {
+            return false;
+        }
+
+        if (_context.Sources.HasAllCallers || type.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal)
+        {
+            return true;
+        }
+
+        return target.MethodKind != MethodKind.Constructor
+            && target.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal;
+    }
 
     private static ISymbol GetLookupKey(IMethodSymbol method) =>
         method.MethodKind == MethodKind.Constructor ? method.ContainingType : method;

@@ -70,25 +70,24 @@ internal static class CodePhase
     /// <summary>Returns true if the location alone proves that the server is running: an endpoint, a controller or a hosted service's work.</summary>
     public static bool RunsWhileServing(IOperation operation, FactContext context)
     {
-        if (
-            operation
-                .GetAncestors()
-                .OfType<IAnonymousFunctionOperation>()
-                .Any(l => l.GetReceivingCall()?.TargetMethod.IsExtensionOn("IEndpointRouteBuilder") == true)
-        )
+        var lambdas = operation.GetAncestors().OfType<IAnonymousFunctionOperation>();
+        var isInEndpoint = lambdas.Any(l => l.GetReceivingCall()?.TargetMethod.IsExtensionOn("IEndpointRouteBuilder") == true);
+        if (isInEndpoint)
         {
             return true;
         }
 
-        return operation.GetEnclosingTypeMember()
-                is IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
-            && (
-                (
-                    IsHostedService(type)
-                    && !IsHostedServiceStartMethod(method)
-                    && method.Name is not ("StopAsync" or "StoppedAsync")
-                ) || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase")
-            );
+        if (
+            operation.GetEnclosingTypeMember()
+            is not IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
+        )
+        {
+            return false;
+        }
+
+        var isHostedServiceWork =
+            IsHostedService(type) && !IsHostedServiceStartMethod(method) && method.Name is not ("StopAsync" or "StoppedAsync");
+        return isHostedServiceWork || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase");
     }
 
     /// <summary>Returns the phase of code in a hosted service, or null for code in other types.</summary>
@@ -188,9 +187,18 @@ internal static class CodePhase
     private static bool IsInitializer(IMethodSymbol method) =>
         method.MethodKind is MethodKind.Constructor or MethodKind.Destructor
         || method.Name is "ConfigureServices" or "Configure" or "ConfigureContainer"
-        || method.Parameters.Append(method.GetReceiverParameter()).Any(p => p is not null && IsSetupType(p.Type.Name))
-        || (!method.IsStatic && SymbolEqualityComparer.Default.Equals(method.ReturnType, method.ContainingType))
-        || ((IsHostedServiceStartMethod(method) || method.Name == "StartedAsync") && IsHostedService(method.ContainingType));
+        || TakesSetupType(method)
+        || IsFluentMethod(method)
+        || RunsWhenHostStarts(method);
+
+    private static bool TakesSetupType(IMethodSymbol method) =>
+        method.Parameters.Append(method.GetReceiverParameter()).Any(p => p is not null && IsSetupType(p.Type.Name));
+
+    private static bool IsFluentMethod(IMethodSymbol method) =>
+        !method.IsStatic && SymbolEqualityComparer.Default.Equals(method.ReturnType, method.ContainingType);
+
+    private static bool RunsWhenHostStarts(IMethodSymbol method) =>
+        (IsHostedServiceStartMethod(method) || method.Name == "StartedAsync") && IsHostedService(method.ContainingType);
 
     private static bool IsHostedServiceStartMethod(ISymbol member) => member.Name is "StartAsync" or "StartingAsync";
 }

@@ -62,21 +62,30 @@ internal sealed class OptionsSections
     /// Returns true for a call such as <c>AddOptions&lt;T&gt;().BindConfiguration(typeof(T).Name)</c> in a method that is generic in
     /// <c>T</c>. Each type argument of that method is bound to the section of the same name.
     /// </summary>
-    private static bool UsesTypeNameAsSection(InvocationExpressionSyntax call) =>
-        call.ArgumentList.Arguments is [{ Expression: var section }, ..]
-        && section
-            .DescendantNodesAndSelf()
-            .OfType<MemberAccessExpressionSyntax>()
-            .Any(m =>
-                m
-                    is {
-                        Name.Identifier.ValueText: "Name",
-                        Expression: TypeOfExpressionSyntax { Type: IdentifierNameSyntax { Identifier.ValueText: var type } }
-                    }
-                && call.Ancestors().OfType<MethodDeclarationSyntax>().FirstOrDefault()?.TypeParameterList?.Parameters
-                    is [{ Identifier.ValueText: var own }]
-                && own == type
-            );
+    private static bool UsesTypeNameAsSection(InvocationExpressionSyntax call)
+    {
+        if (call.ArgumentList.Arguments is not [{ Expression: var section }, ..])
+        {
+            return false;
+        }
+
+        return section.DescendantNodesAndSelf().OfType<MemberAccessExpressionSyntax>().Any(ReadsTypeParameterName);
+
+        bool ReadsTypeParameterName(MemberAccessExpressionSyntax access)
+        {
+            if (
+                access.Name.Identifier.ValueText != "Name"
+                || access.Expression is not TypeOfExpressionSyntax { Type: IdentifierNameSyntax type }
+            )
+            {
+                return false;
+            }
+
+            var method = call.Ancestors().OfType<MethodDeclarationSyntax>().FirstOrDefault();
+            return method?.TypeParameterList?.Parameters is [var parameter]
+                && parameter.Identifier.ValueText == type.Identifier.ValueText;
+        }
+    }
 
     private void AddSectionsNamedAfterTypes(HashSet<string> genericBinderNames, CancellationToken cancellationToken)
     {
@@ -232,10 +241,21 @@ internal sealed class OptionsSections
         string section,
         SyntaxNode call,
         (string? Section, Location Location)? known
-    ) =>
-        known is { } other && !string.Equals(other.Section, section, StringComparison.OrdinalIgnoreCase)
-            ? (null, call.GetLocation())
-            : (section, known?.Location ?? call.GetLocation());
+    )
+    {
+        if (known is not { } earlier)
+        {
+            return (section, call.GetLocation());
+        }
+
+        var isSameSection = string.Equals(earlier.Section, section, StringComparison.OrdinalIgnoreCase);
+        if (!isSameSection)
+        {
+            return (Section: null, call.GetLocation());
+        }
+
+        return (section, earlier.Location);
+    }
 
     private static bool IsConfigurationBindingMethod(IMethodSymbol method) =>
         method.ContainingType?.Name
@@ -261,12 +281,9 @@ internal sealed class OptionsSections
             if (ConfigurationApi.IsConfiguration(value.Type) && walk.ResolveSection(value) is { } section)
             {
                 // config.Bind("S", target) names the section itself.
-                var name =
-                    call.TargetMethod.Name == "Bind"
-                    && IsConfigurationBinderCall(call)
-                    && call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "key") is { } key
-                        ? walk.ResolveConstantString(key.Value)
-                        : null;
+                var isBindCall = call.TargetMethod.Name == "Bind" && IsConfigurationBinderCall(call);
+                var key = isBindCall ? call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "key") : null;
+                var name = key is null ? null : walk.ResolveConstantString(key.Value);
                 return ConfigurationApi.CombineKeys(section, name);
             }
         }

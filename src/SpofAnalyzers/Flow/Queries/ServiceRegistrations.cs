@@ -67,14 +67,22 @@ internal static class ServiceRegistrations
     ) =>
         context
             .Compilation.SyntaxTrees.SelectMany(tree => IdentifierSearch.FindIdentifiers(service, tree, cancellationToken))
-            .Select(name =>
-                name.Parent is TypeArgumentListSyntax { Arguments: [var first, var second], Parent: GenericNameSyntax method }
-                && first == name
-                && method.Identifier.ValueText.Contains("Add")
-                    ? SyntaxNameIndex.GetSimpleName(second)
-                    : null
-            )
+            .Select(FindImplementationName)
             .OfType<string>();
+
+    private static string? FindImplementationName(SyntaxNode serviceName)
+    {
+        if (
+            serviceName.Parent
+            is not TypeArgumentListSyntax { Arguments: [var first, var second], Parent: GenericNameSyntax method }
+        )
+        {
+            return null;
+        }
+
+        var isRegistration = first == serviceName && method.Identifier.ValueText.Contains("Add");
+        return isRegistration ? SyntaxNameIndex.GetSimpleName(second) : null;
+    }
 
     /// <summary>Returns the registrations of classes that are declared in source, by file and position.</summary>
     public static IEnumerable<ServiceRegistration> FindAll(
@@ -122,12 +130,13 @@ internal static class ServiceRegistrations
             return null;
         }
 
-        if (
-            FindRegistrationCall(token.Parent, name) is not { } call
-            || RegistrationConditions.IsGuardedByInMemoryOption(call)
-            || context.GetSemanticModel(root.SyntaxTree).GetOperation(call, cancellationToken) is not { } operation
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-        )
+        if (FindRegistrationCall(token.Parent, name) is not { } call || RegistrationConditions.IsGuardedByInMemoryOption(call))
+        {
+            return null;
+        }
+
+        var operation = context.GetSemanticModel(root.SyntaxTree).GetOperation(call, cancellationToken);
+        if (operation is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
         {
             return null;
         }
@@ -139,15 +148,19 @@ internal static class ServiceRegistrations
             IObjectCreationOperation creation => GetRegisteredTypes([], creation.Arguments),
             _ => default,
         };
-        return implementation is null
-            ? null
-            : new ServiceRegistration(
-                service,
-                implementation,
-                isSingleton,
-                name.StartsWith("Try", StringComparison.Ordinal),
-                RegistrationConditions.IsConditional(call)
-            );
+        if (implementation is null)
+        {
+            return null;
+        }
+
+        var isTryAdd = name.StartsWith("Try", StringComparison.Ordinal);
+        return new ServiceRegistration(
+            service,
+            implementation,
+            isSingleton,
+            isTryAdd,
+            RegistrationConditions.IsConditional(call)
+        );
     }
 
     private static SyntaxNode? FindRegistrationCall(SyntaxNode? name, string text)

@@ -225,19 +225,9 @@ internal sealed class ServiceResolver(CallGraph graph)
         }
 
         var matching = named.FindAll(registration =>
-            registration.Service.Matches(type)
-            && (
-                registration.Key is null
-                    ? key is null
-                    : key is not null && !ValueOperators.TestEqual(registration.Key, key).WhenTrue.IsFalse
-            )
-            && (
-                !registration.IsOpenGeneric
-                || registration.Implementation is not { IsSource: true } open
-                || graph.Types.CloseAs(open, type) is not null
-            )
+            registration.Service.Matches(type) && MayMatchKey(registration.Key, key) && CanImplement(registration, type)
         );
-        if (key is not null && !(key is Constant or EnumMember or TypeValue { Type.IsParameter: false }))
+        if (key is not (null or Constant or EnumMember or TypeValue { Type.IsParameter: false }))
         {
             matching = SelectByKey(matching, key, type);
         }
@@ -248,6 +238,26 @@ internal sealed class ServiceResolver(CallGraph graph)
         return hasClosed
             ? matching.FindAll(registration => !registration.IsOpenGeneric || registration.Kind == RegistrationKind.Decorate)
             : matching;
+    }
+
+    private static bool MayMatchKey(Value? registeredKey, Value? requestedKey)
+    {
+        if (registeredKey is null)
+        {
+            return requestedKey is null;
+        }
+
+        return requestedKey is not null && !ValueOperators.TestEqual(registeredKey, requestedKey).WhenTrue.IsFalse;
+    }
+
+    private bool CanImplement(ServiceDescription registration, ClosedType service)
+    {
+        if (!registration.IsOpenGeneric || registration.Implementation is not { IsSource: true } open)
+        {
+            return true;
+        }
+
+        return graph.Types.CloseAs(open, service) is not null;
     }
 
     /// <summary>Makes each keyed registration conditional on a key that is a setting or unknown.</summary>

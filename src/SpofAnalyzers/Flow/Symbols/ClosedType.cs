@@ -72,10 +72,26 @@ internal sealed class ClosedType
     public bool IsSystem => !IsSource && !IsMissing && (Symbol.TypeKind == TypeKind.Array || IsInNamespace(nameof(System)));
 
     /// <summary>True for a type whose values contain no object that the analysis tracks, such as a string or a number.</summary>
-    public bool IsScalar =>
-        Symbol.TypeKind == TypeKind.Enum
-        || Symbol.SpecialType is >= SpecialType.System_Void and <= SpecialType.System_String
-        || (IsSystem && (Name == nameof(Uri) || (Symbol.IsValueType && Arguments.All(argument => argument.IsScalar))));
+    public bool IsScalar
+    {
+        get
+        {
+            if (
+                Symbol.TypeKind == TypeKind.Enum
+                || Symbol.SpecialType is >= SpecialType.System_Void and <= SpecialType.System_String
+            )
+            {
+                return true;
+            }
+
+            if (!IsSystem)
+            {
+                return false;
+            }
+
+            return Name == nameof(Uri) || (Symbol.IsValueType && Arguments.All(argument => argument.IsScalar));
+        }
+    }
 
     /// <summary>The mapping from the type parameters of this type to its type arguments.</summary>
     public TypeBinding? Bindings => _bindings ??= TypeBinding.Bind(null, TypeTable.GetTypeParameters(Symbol), Arguments);

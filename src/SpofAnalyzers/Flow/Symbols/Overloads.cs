@@ -8,38 +8,52 @@ internal static class Overloads
         IEnumerable<IMethodSymbol> methods,
         EvaluatedCall call,
         TypeTable types
-    ) =>
-        methods
-            .Where(method =>
-                MemberLookup.AcceptsArgumentCount(method, call.Arguments.Length + (method.IsExtensionMethod ? 1 : 0))
-            )
-            .Where(method => call.TypeArguments.IsEmpty || call.TypeArguments.Length == method.Arity)
-            .Select(method =>
-                (
-                    Method: method,
-                    Matches: PairParametersWithArguments(method, call, types)
-                        .Select(pair => IsArgumentCompatible(pair.Parameter, pair.Argument))
-                        .ToList()
-                )
-            )
+    )
+    {
+        return methods
+            .Where(HasMatchingArgumentCounts)
+            .Select(method => (Method: method, Matches: MatchArguments(method)))
             .Where(candidate => !candidate.Matches.Contains(false))
             .OrderByDescending(candidate => candidate.Matches.Count(match => match == true))
             .Select(candidate => candidate.Method);
 
+        bool HasMatchingArgumentCounts(IMethodSymbol method)
+        {
+            var receiverCount = method.IsExtensionMethod ? 1 : 0;
+            if (!MemberLookup.AcceptsArgumentCount(method, call.Arguments.Length + receiverCount))
+            {
+                return false;
+            }
+
+            return call.TypeArguments.IsEmpty || call.TypeArguments.Length == method.Arity;
+        }
+
+        List<bool?> MatchArguments(IMethodSymbol method) =>
+            PairParametersWithArguments(method, call, types)
+                .Select(pair => IsArgumentCompatible(pair.Parameter, pair.Argument))
+                .ToList();
+    }
+
     /// <summary>Returns true if an extension method can apply to a receiver whose type is missing or unknown.</summary>
     public static bool MayExtend(IMethodSymbol method, EvaluatedCall call, TypeTable types)
     {
-        if (types.Close(method.Parameters[0].Type, null) is not { } extended || call.ReceiverType is { IsSystem: true })
+        var extended = types.Close(method.Parameters[0].Type, bindings: null);
+        if (extended is null || call.ReceiverType is { IsSystem: true })
         {
             return false;
         }
 
-        return extended.IsParameter
-            || call.ReceiverType?.IsSubtypeOf(extended) == true
-            || (
-                call.Receiver is Instance instance
-                && (instance.Type?.IsSubtypeOf(extended) == true || !(extended.IsSource || extended.IsScalar))
-            );
+        if (extended.IsParameter || call.ReceiverType?.IsSubtypeOf(extended) == true)
+        {
+            return true;
+        }
+
+        if (call.Receiver is not Instance instance)
+        {
+            return false;
+        }
+
+        return instance.Type?.IsSubtypeOf(extended) == true || (!extended.IsSource && !extended.IsScalar);
     }
 
     /// <summary>Infers the type arguments of a generic method from its arguments. Those that cannot be inferred stay unbound.</summary>
@@ -95,8 +109,8 @@ internal static class Overloads
             return true;
         }
 
-        return parameter.IsSource && argument is { IsSource: true, IsConcrete: true } && !parameter.IsSubtypeOf(argument)
-            ? false
-            : null;
+        var areUnrelatedSourceTypes =
+            parameter.IsSource && argument is { IsSource: true, IsConcrete: true } && !parameter.IsSubtypeOf(argument);
+        return areUnrelatedSourceTypes ? false : null;
     }
 }

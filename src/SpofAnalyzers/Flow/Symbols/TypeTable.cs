@@ -177,15 +177,21 @@ internal sealed class TypeTable
             return GetSubclasses(name);
         }
 
-        var index = _byFirstArgument.GetOrAdd(name, _ =>
-            (
+        const string TypeParameterKey = "!";
+        var index = _byFirstArgument.GetOrAdd(name, _ => CreateIndex());
+        return index[firstArgument.Name].Union(index[TypeParameterKey]);
+
+        ILookup<string, ClosedType> CreateIndex()
+        {
+            var entries =
                 from type in GetSubclasses(name)
                 from contract in type.Supertypes
                 where contract.Name == name && !contract.Arguments.IsEmpty
-                select (Key: contract.Arguments[0].IsParameter ? "!" : contract.Arguments[0].Name, Type: type)
-            ).ToLookup(pair => pair.Key, pair => pair.Type, StringComparer.Ordinal)
-        );
-        return index[firstArgument.Name].Union(index["!"]);
+                select (Key: GetKey(contract.Arguments[0]), Type: type);
+            return entries.ToLookup(entry => entry.Key, entry => entry.Type, StringComparer.Ordinal);
+        }
+
+        static string GetKey(ClosedType argument) => argument.IsParameter ? TypeParameterKey : argument.Name;
     }
 
     private ClosedType? CloseByUnification(ClosedType open, ClosedType? pattern, ClosedType type)

@@ -207,15 +207,22 @@ internal sealed class Condition : IEquatable<Condition>
         );
     }
 
-    public bool Equals(Condition? other) =>
-        ReferenceEquals(this, other)
-        || (
-            other is { _variable: not null }
-            && _hash == other._hash
-            && _variable?.CompareTo(other._variable) == 0
+    public bool Equals(Condition? other)
+    {
+        if (ReferenceEquals(this, other))
+        {
+            return true;
+        }
+
+        if (other is not { _variable: not null } || _hash != other._hash)
+        {
+            return false;
+        }
+
+        return _variable?.CompareTo(other._variable) == 0
             && _otherwise!.Equals(other._otherwise)
-            && _cases.SequenceEqual(other._cases)
-        );
+            && _cases.SequenceEqual(other._cases);
+    }
 
     public override bool Equals(object? obj) => Equals(obj as Condition);
 

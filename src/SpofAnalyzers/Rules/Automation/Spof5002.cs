@@ -126,16 +126,21 @@ internal sealed class Spof5002() : OperationRule(Rule)
     /// Returns true if the method maps a health endpoint outside any check for Development. Only syntax is used, because the method is
     /// in another project.
     /// </summary>
-    private static bool MapsInProduction(IMethodSymbol method, CancellationToken cancellationToken) =>
-        (method.ReducedFrom ?? method)
-            .DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken))
-            .SelectMany(m => m.DescendantNodes().OfType<InvocationExpressionSyntax>())
-            .Any(c =>
-                SyntaxNameIndex.GetSimpleName(c) is { } name
-                && name.IndexOf("Health", StringComparison.Ordinal) > 0
-                && !name.StartsWith("Add", StringComparison.Ordinal)
-                && !c.Ancestors()
-                    .OfType<IfStatementSyntax>()
-                    .Any(i => i.Condition.ToString().IndexOf("Development", StringComparison.Ordinal) >= 0)
-            );
+    private static bool MapsInProduction(IMethodSymbol method, CancellationToken cancellationToken)
+    {
+        var declarations = (method.ReducedFrom ?? method).DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken));
+        var calls = declarations.SelectMany(d => d.DescendantNodes().OfType<InvocationExpressionSyntax>());
+        return calls.Any(call => HasHealthMappingName(call) && !IsInDevelopmentCheck(call));
+    }
+
+    private static bool HasHealthMappingName(InvocationExpressionSyntax call) =>
+        SyntaxNameIndex.GetSimpleName(call) is { } name
+        && name.IndexOf("Health", StringComparison.Ordinal) > 0
+        && !name.StartsWith("Add", StringComparison.Ordinal);
+
+    private static bool IsInDevelopmentCheck(SyntaxNode node)
+    {
+        var branches = node.Ancestors().OfType<IfStatementSyntax>();
+        return branches.Any(branch => branch.Condition.ToString().IndexOf("Development", StringComparison.Ordinal) >= 0);
+    }
 }

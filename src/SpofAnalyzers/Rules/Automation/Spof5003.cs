@@ -56,22 +56,30 @@ internal sealed class Spof5003() : OperationRule(Rule)
     /// <summary>Returns true if there are no options, or if the options are known to filter out no check.</summary>
     private static bool RunsAllChecks(IOperation? options)
     {
-        if (options is null || options.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: null })
+        if (options is null || IsNullConstant(options))
         {
             return true;
         }
 
         var settings = ObjectPropertyValues.FromExpression(options);
-        return settings.Origin is IObjectCreationOperation
-            && (
-                settings["Predicate"] is not { } predicate
-                || predicate.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: null }
-                || (
-                    ObjectPropertyValues.GetLambda(predicate) is { } lambda
-                    && SourceOperations
-                        .GetReturnedValues(lambda.Body)
-                        .All(r => r.ConstantValue is { HasValue: true, Value: true })
-                )
-            );
+        if (settings.Origin is not IObjectCreationOperation)
+        {
+            return false;
+        }
+
+        if (settings["Predicate"] is not { } predicate || IsNullConstant(predicate))
+        {
+            return true;
+        }
+
+        if (ObjectPropertyValues.GetLambda(predicate) is not { } lambda)
+        {
+            return false;
+        }
+
+        return SourceOperations.GetReturnedValues(lambda.Body).All(r => r.ConstantValue is { HasValue: true, Value: true });
     }
+
+    private static bool IsNullConstant(IOperation value) =>
+        value.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: null };
 }

@@ -23,15 +23,24 @@ internal sealed class Spof5004() : OperationRule(Rule)
 
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.Extensions.Hosting"];
 
-    public override RuleFinding? AnalyzeOperation(
-        IOperation operation,
-        FactContext context,
-        CancellationToken cancellationToken
-    ) =>
-        operation is ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-        && context.IsType(target.Property.ContainingType, "Microsoft.Extensions.Hosting.HostOptions")
-        && value.UnwrapConversionsAndAwaits() is IFieldReferenceOperation { Field.Name: "Ignore" }
-        && !DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            ? CreateFinding(value.Syntax.GetLocation(), Fix, "The host ignores background service exceptions")
-            : null;
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (operation is not ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value })
+        {
+            return null;
+        }
+
+        if (!context.IsType(target.Property.ContainingType, "Microsoft.Extensions.Hosting.HostOptions"))
+        {
+            return null;
+        }
+
+        var ignoresExceptions = value.UnwrapConversionsAndAwaits() is IFieldReferenceOperation { Field.Name: "Ignore" };
+        if (!ignoresExceptions || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
+        {
+            return null;
+        }
+
+        return CreateFinding(value.Syntax.GetLocation(), Fix, "The host ignores background service exceptions");
+    }
 }

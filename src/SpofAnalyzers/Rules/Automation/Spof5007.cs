@@ -51,10 +51,17 @@ internal sealed class Spof5007() : OperationRule(Rule)
         if (
             operation is not IInvocationOperation { TargetMethod: { } method } call
             || !method.IsExtensionOn("IDistributedApplicationBuilder")
-            || call.Arguments.FindArgument("name")?.ConstantValue is not { HasValue: true, Value: string name }
-            || IsConditional(call)
-            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
         )
+        {
+            return null;
+        }
+
+        if (call.Arguments.FindArgument("name")?.ConstantValue is not { HasValue: true, Value: string name })
+        {
+            return null;
+        }
+
+        if (IsConditional(call) || DevelopmentOnlyCode.IsDevelopmentOnly(call))
         {
             return null;
         }
@@ -65,25 +72,31 @@ internal sealed class Spof5007() : OperationRule(Rule)
             return null;
         }
 
-        if (method.Name != "AddProject")
-        {
-            if (!uses.IsReferenced)
-            {
-                return null;
-            }
+        return method.Name == "AddProject"
+            ? AnalyzeProjectResource(call, name, uses)
+            : AnalyzeDataStoreResource(call, name, uses);
+    }
 
-            return CreateFinding(
-                    call.GetNameLocation(),
-                    DataStoreFix,
-                    name,
-                    "container",
-                    "it is unavailable to every project that references it",
-                    "Publish it as a managed resource"
-                )
-                .WithProperty("dependencyKind", "store")
-                .WithProperty("host", name);
+    private RuleFinding? AnalyzeDataStoreResource(IInvocationOperation call, string name, AspireResourceUsage uses)
+    {
+        if (!uses.IsReferenced)
+        {
+            return null;
         }
 
+        var finding = CreateFinding(
+            call.GetNameLocation(),
+            DataStoreFix,
+            name,
+            "container",
+            "it is unavailable to every project that references it",
+            "Publish it as a managed resource"
+        );
+        return finding.WithProperty("dependencyKind", "store").WithProperty("host", name);
+    }
+
+    private RuleFinding? AnalyzeProjectResource(IInvocationOperation call, string name, AspireResourceUsage uses)
+    {
         if (uses.FindCall("WithExternalHttpEndpoints") is null || !IsSingleReplica(uses.FindCall("WithReplicas")))
         {
             return null;

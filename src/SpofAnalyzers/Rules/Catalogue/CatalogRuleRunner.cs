@@ -82,21 +82,36 @@ internal static class CatalogRuleRunner
     }
 
     /// <summary>Returns true if the rule is enabled by default, or if the configuration of the compilation enables it.</summary>
-    private static bool IsEnabled(CodeRule rule, FactContext context) =>
-        rule.Descriptor.IsEnabledByDefault
-        || (
-            context.Compilation.Options.SpecificDiagnosticOptions.TryGetValue(rule.Descriptor.Id, out var severity)
-            && IsReported(severity)
+    private static bool IsEnabled(CodeRule rule, FactContext context)
+    {
+        if (rule.Descriptor.IsEnabledByDefault)
+        {
+            return true;
+        }
+
+        var id = rule.Descriptor.Id;
+        var options = context.Compilation.Options;
+        if (options.SpecificDiagnosticOptions.TryGetValue(id, out var severity) && IsReported(severity))
+        {
+            return true;
+        }
+
+        if (options.SyntaxTreeOptionsProvider is not { } provider)
+        {
+            return false;
+        }
+
+        if (
+            provider.TryGetGlobalDiagnosticValue(id, CancellationToken.None, out var globalSeverity) && IsReported(globalSeverity)
         )
-        || (
-            context.Compilation.Options.SyntaxTreeOptionsProvider is { } provider
-            && (
-                (provider.TryGetGlobalDiagnosticValue(rule.Descriptor.Id, default, out var global) && IsReported(global))
-                || context.Compilation.SyntaxTrees.Any(t =>
-                    provider.TryGetDiagnosticValue(t, rule.Descriptor.Id, default, out var local) && IsReported(local)
-                )
-            )
+        {
+            return true;
+        }
+
+        return context.Compilation.SyntaxTrees.Any(tree =>
+            provider.TryGetDiagnosticValue(tree, id, CancellationToken.None, out var treeSeverity) && IsReported(treeSeverity)
         );
+    }
 
     /// <summary>
     /// Marks the finding of a disabled rule as dependent on the deployment. The finding gets an enabled descriptor, because the compiler's

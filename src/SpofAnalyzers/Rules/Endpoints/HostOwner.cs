@@ -32,22 +32,38 @@ internal static class HostOwner
     {
         var domain = HostClassifier.GetRegistrableDomain(host);
         return Array.Exists(HostingPlatformDomains, p => HostClassifier.IsDomainOrSubdomain(host, p))
-            || CallSearch
-                .FindCallsByName("WithOrigins", context, CancellationToken.None)
-                .SelectMany(c => c.Descendants())
-                .Any(o => o.ConstantValue is { HasValue: true, Value: string origin } && IsOriginInDomain(origin, domain))
-            || context.Configuration.HasKey(k =>
-                k.StartsWith("ConnectionStrings:", StringComparison.OrdinalIgnoreCase)
-                && context
-                    .Configuration.GetValues(k)
-                    .Any(v => v.Value.IndexOf("." + domain, StringComparison.OrdinalIgnoreCase) > 0)
-            )
-            || context.Configuration.HasKey(k =>
-                k.IndexOf("Origin", StringComparison.OrdinalIgnoreCase) >= 0
-                && context
-                    .Configuration.GetValues(k)
-                    .Any(v => v.Value.Split(',', ';').Any(origin => IsOriginInDomain(origin.Trim(), domain)))
-            );
+            || HasCorsOriginInCode(domain, context)
+            || HasConnectionStringInDomain(domain, context)
+            || HasOriginInConfiguration(domain, context);
+    }
+
+    private static bool HasCorsOriginInCode(string domain, FactContext context) =>
+        CallSearch
+            .FindCallsByName("WithOrigins", context, CancellationToken.None)
+            .SelectMany(c => c.Descendants())
+            .Any(o => o.ConstantValue is { HasValue: true, Value: string origin } && IsOriginInDomain(origin, domain));
+
+    private static bool HasConnectionStringInDomain(string domain, FactContext context)
+    {
+        return context.Configuration.HasKey(key =>
+            key.StartsWith("ConnectionStrings:", StringComparison.OrdinalIgnoreCase) && MentionsDomain(key)
+        );
+
+        bool MentionsDomain(string key) =>
+            context.Configuration.GetValues(key).Any(v => v.Value.IndexOf("." + domain, StringComparison.OrdinalIgnoreCase) > 0);
+    }
+
+    private static bool HasOriginInConfiguration(string domain, FactContext context)
+    {
+        return context.Configuration.HasKey(key =>
+            key.IndexOf("Origin", StringComparison.OrdinalIgnoreCase) >= 0 && ListsOriginInDomain(key)
+        );
+
+        bool ListsOriginInDomain(string key)
+        {
+            var origins = context.Configuration.GetValues(key).SelectMany(v => v.Value.Split(',', ';'));
+            return origins.Any(origin => IsOriginInDomain(origin.Trim(), domain));
+        }
     }
 
     private static bool IsOriginInDomain(string origin, string domain) =>

@@ -44,20 +44,25 @@ internal sealed class Spof1001() : FactRule(Rule)
             return null;
         }
 
-        // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
         var classification = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
-        if (
-            (
-                sink.Server == Server.Tcp
-                && classification.Class == HostClass.PublicName
-                && !HostOwner.IsOwnHost(endpoint.Host, context)
-            )
-            || !IsFixedHost(classification.Class, sink)
-            || HasAlternatives(sink)
-            || classification.Category == KnownHosts.TelemetryCategory
+
+        // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
+        var isPublicTcpServer = sink.Server == Server.Tcp && classification.Class == HostClass.PublicName;
+        if (isPublicTcpServer && !HostOwner.IsOwnHost(endpoint.Host, context))
+        {
+            return null;
+        }
+
+        if (!IsFixedHost(classification.Class, sink) || HasAlternatives(sink))
+        {
+            return null;
+        }
+
+        var isExempt =
+            classification.Category == KnownHosts.TelemetryCategory
             || KnownHosts.IsIdentifierUriHost(endpoint.Host)
-            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, endpoint.Host)
-        )
+            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, endpoint.Host);
+        if (isExempt)
         {
             return null;
         }
@@ -72,12 +77,11 @@ internal sealed class Spof1001() : FactRule(Rule)
             .Empty.Add("dependencyKind", sink.Server.Key)
             .Add("host", endpoint.Host)
             .Add("category", classification.Category);
+        var isThirdParty = IsThirdParty(classification.Class, endpoint.Host, sink, context);
         return new RuleFinding(
             Rule,
             Fix,
-            IsThirdParty(classification.Class, endpoint.Host, sink, context)
-                ? DiagnosticSeverity.Info
-                : DiagnosticSeverity.Warning,
+            isThirdParty ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
             sink.Address.Location,
             ImmutableArray.Create(sink.Location),
             ImmutableArray.Create(sink.ContainingTypeName, endpoint.Host),

@@ -28,12 +28,20 @@ internal sealed class Spof1002() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
+        if (EndpointSinks.FindSink(operation, context, cancellationToken) is not { } sink)
+        {
+            return null;
+        }
+
         if (
-            EndpointSinks.FindSink(operation, context, cancellationToken) is not { } sink
-            || HardCodedAddress.GetConstantEndpoint(sink, context) is not { Host: var host }
+            HardCodedAddress.GetConstantEndpoint(sink, context) is not { Host: var host }
             || HardCodedIpAddress.ClassifyIpAddress(host, context) is null
-            || !ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location)
         )
+        {
+            return null;
+        }
+
+        if (!ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location))
         {
             return null;
         }

@@ -25,23 +25,28 @@ internal sealed class Spof1003() : SettingsRule(Rule)
         foreach (var (key, value, host) in ConfigurationFileHosts.FindSingleHosts(path, context))
         {
             // Reverse proxy destinations and service discovery endpoints are lists, which SPOF1006 and SPOF1005 analyze.
-            if (
-                !ProxyClusters.IsDestinationKey(key)
-                && !ServiceDiscoveryConfiguration.IsEndpointKey(key, context)
-                && (
-                    HardCodedIpAddress.ClassifyIpAddress(host, context) == HostClass.PrivateIp
-                    || (
-                        InstanceHostNames.IsInstanceName(host, context.Options.Hosts)
-                        && !HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host)
-                    )
-                )
-                && !Spof2001.CoversConfigurationValue(key, value.Value, context)
-            )
+            if (ProxyClusters.IsDestinationKey(key) || ServiceDiscoveryConfiguration.IsEndpointKey(key, context))
+            {
+                continue;
+            }
+
+            if (IsInstanceAddress(host, context) && !Spof2001.CoversConfigurationValue(key, value.Value, context))
             {
                 yield return CreateFinding(value.Location, Fix, key, host)
                     .WithProperty("host", host)
                     .WithProperty("configKey", key);
             }
         }
+    }
+
+    private static bool IsInstanceAddress(string host, FactContext context)
+    {
+        if (HardCodedIpAddress.ClassifyIpAddress(host, context) == HostClass.PrivateIp)
+        {
+            return true;
+        }
+
+        return InstanceHostNames.IsInstanceName(host, context.Options.Hosts)
+            && !HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host);
     }
 }

@@ -92,13 +92,22 @@ internal sealed class Spof1004() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            FindRegionSetting(operation, context) is not var (owner, value)
-            || CloudRegion.Resolve(value, context, cancellationToken) is not { } region
-            || HardCodedAddress.IsOverridable(region.Location)
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || !ReportedConstants.Get(context).IsFirstUse(Id, region.Location, operation.Syntax.GetLocation())
-        )
+        if (FindRegionSetting(operation, context) is not var (owner, value))
+        {
+            return null;
+        }
+
+        if (CloudRegion.Resolve(value, context, cancellationToken) is not { } region)
+        {
+            return null;
+        }
+
+        if (HardCodedAddress.IsOverridable(region.Location) || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
+        {
+            return null;
+        }
+
+        if (!ReportedConstants.Get(context).IsFirstUse(Id, region.Location, operation.Syntax.GetLocation()))
         {
             return null;
         }

@@ -13,9 +13,15 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
         foreach (var (key, value) in context.Configuration.GetValuesInFile(path))
         {
             if (
-                ServiceDiscoveryConfiguration.GetEndpointListKey(key) is { } list
-                && IsOnlyListEntry(key, list, value, context)
-                && EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }]
+                ServiceDiscoveryConfiguration.GetEndpointListKey(key) is not { } list
+                || !IsOnlyListEntry(key, list, value, context)
+            )
+            {
+                continue;
+            }
+
+            if (
+                EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }]
                 && SingleEndpointList.IsSingleMachine(host, context)
             )
             {
@@ -27,12 +33,24 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
     }
 
     /// <summary>Returns true if the value is effective in some environment and no file adds another entry to the list.</summary>
-    private static bool IsOnlyListEntry(string key, string listKey, ConfigurationValue value, FactContext context) =>
-        context.Configuration.GetValues(key).Any(v => v.Location.Equals(value.Location))
-        && Enumerable
-            .Range(0, 3)
-            .Select(i => listKey + ":" + i.ToString(System.Globalization.CultureInfo.InvariantCulture))
-            .All(other =>
-                other.Equals(key, StringComparison.OrdinalIgnoreCase) || context.Configuration.GetValues(other).Count == 0
-            );
+    private static bool IsOnlyListEntry(string key, string listKey, ConfigurationValue value, FactContext context)
+    {
+        var isEffective = context.Configuration.GetValues(key).Any(v => v.Location.Equals(value.Location));
+        if (!isEffective)
+        {
+            return false;
+        }
+
+        for (var index = 0; index < 3; index++)
+        {
+            var entryKey = listKey + ":" + index.ToString(System.Globalization.CultureInfo.InvariantCulture);
+            var isOtherEntry = !entryKey.Equals(key, StringComparison.OrdinalIgnoreCase);
+            if (isOtherEntry && context.Configuration.GetValues(entryKey).Count > 0)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 }

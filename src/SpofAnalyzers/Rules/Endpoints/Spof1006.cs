@@ -52,10 +52,18 @@ internal sealed class Spof1006() : OperationRule(Rule)
         if (
             settings["Destinations"] is not { } destinations
             || GetDestinationHosts(destinations, context, cancellationToken) is not { } hosts
-            || DescribeClusterProblem(hosts, settings["HealthCheck"] is not null, context, cancellationToken)
-                is not var (text, fix)
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
         )
+        {
+            return null;
+        }
+
+        var hasHealthChecks = settings["HealthCheck"] is not null;
+        if (DescribeClusterProblem(hosts, hasHealthChecks, context, cancellationToken) is not var (text, fix))
+        {
+            return null;
+        }
+
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(operation))
         {
             return null;
         }
@@ -79,29 +87,36 @@ internal sealed class Spof1006() : OperationRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        if (
-            hosts.Count == 0
-            || (hosts.Count > 1 && hasHealthChecks)
-            || !hosts.All(h => IsSingleMachine(h, context))
-            || Array.Exists(DestinationResolverNames, r => CompilationIdentifiers.Get(context).Contains(r, cancellationToken))
-        )
+        var canFailOver = hosts.Count > 1 && hasHealthChecks;
+        if (hosts.Count == 0 || canFailOver || !hosts.All(h => IsSingleMachine(h, context)))
         {
             return null;
         }
 
-        return hosts.Count == 1
-            ? (
+        var usesResolver = Array.Exists(DestinationResolverNames, r =>
+            CompilationIdentifiers.Get(context).Contains(r, cancellationToken)
+        );
+        if (usesResolver)
+        {
+            return null;
+        }
+
+        if (hosts.Count == 1)
+        {
+            return (
                 "has the single destination '"
                     + hosts[0]
                     + "'. If it fails, all routes to the cluster are down. Add a second destination or use a load-balanced name",
                 SingleDestinationFixText
-            )
-            : (
-                "has "
-                    + hosts.Count.ToString(CultureInfo.InvariantCulture)
-                    + " destinations and no health checks. A failed destination keeps receiving requests. Enable passive or active health checks",
-                MissingHealthCheckFixText
             );
+        }
+
+        return (
+            "has "
+                + hosts.Count.ToString(CultureInfo.InvariantCulture)
+                + " destinations and no health checks. A failed destination keeps receiving requests. Enable passive or active health checks",
+            MissingHealthCheckFixText
+        );
     }
 
     /// <summary>
@@ -135,13 +150,7 @@ internal sealed class Spof1006() : OperationRule(Rule)
                 ISimpleAssignmentOperation assignment => assignment.Value,
                 _ => null,
             };
-            if (
-                destination?.UnwrapConversionsAndAwaits() is not IObjectCreationOperation config
-                || ObjectPropertyValues.FromExpression(config)["Address"] is not { } address
-                || ValueFlow.ResolveAddress(address, context, cancellationToken)
-                    is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
-                || EndpointParser.Parse(text).Endpoints is not [{ Host: var host }]
-            )
+            if (GetDestinationHost(destination, context, cancellationToken) is not { } host)
             {
                 return null;
             }
@@ -150,5 +159,26 @@ internal sealed class Spof1006() : OperationRule(Rule)
         }
 
         return hosts;
+    }
+
+    private static string? GetDestinationHost(IOperation? destination, FactContext context, CancellationToken cancellationToken)
+    {
+        if (destination?.UnwrapConversionsAndAwaits() is not IObjectCreationOperation config)
+        {
+            return null;
+        }
+
+        if (ObjectPropertyValues.FromExpression(config)["Address"] is not { } addressValue)
+        {
+            return null;
+        }
+
+        var address = ValueFlow.ResolveAddress(addressValue, context, cancellationToken);
+        if (address is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text })
+        {
+            return null;
+        }
+
+        return EndpointParser.Parse(text).Endpoints is [{ Host: var host }] ? host : null;
     }
 }

@@ -98,10 +98,17 @@ internal sealed class Spof1007() : OperationRule(Rule)
             if (
                 settings.Origin is not IObjectCreationOperation creation
                 || !context.IsType(creation.Type, GrpcChannelOptionsTypeName)
-                || settings["ServiceConfig"] is not null
-                || settings["HttpClient"] is not null
-                || settings["HttpHandler"] is { } handler && !IsBuiltInHandler(handler, context)
             )
+            {
+                return null;
+            }
+
+            if (settings["ServiceConfig"] is not null || settings["HttpClient"] is not null)
+            {
+                return null;
+            }
+
+            if (settings["HttpHandler"] is { } handler && !IsBuiltInHandler(handler, context))
             {
                 return null;
             }
@@ -127,17 +134,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
 
         foreach (var member in BuilderChain.FindCalls(call, context, cancellationToken))
         {
-            var name = member.Call.TargetMethod.Name;
-            if (
-                member.IsCutShort
-                || name.IndexOf("Discovery", StringComparison.Ordinal) >= 0
-                || name.IndexOf("Balanc", StringComparison.Ordinal) >= 0
-                || (name is "ConfigureChannel" && MayConfigureBalancingOrTransport(member.Call, context, cancellationToken))
-                || (
-                    name is "ConfigurePrimaryHttpMessageHandler"
-                    && !member.Call.Descendants().OfType<IObjectCreationOperation>().Any(c => IsBuiltInHandler(c, context))
-                )
-            )
+            if (member.IsCutShort || MayChangeRouting(member.Call, context, cancellationToken))
             {
                 return null;
             }
@@ -149,6 +146,24 @@ internal sealed class Spof1007() : OperationRule(Rule)
         return addresses is [var only] ? only.Value : null;
     }
 
+    /// <summary>Returns true if a builder call may set up service discovery, load balancing or a custom transport.</summary>
+    private static bool MayChangeRouting(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var name = call.TargetMethod.Name;
+        if (name.IndexOf("Discovery", StringComparison.Ordinal) >= 0 || name.IndexOf("Balanc", StringComparison.Ordinal) >= 0)
+        {
+            return true;
+        }
+
+        if (name is "ConfigureChannel")
+        {
+            return MayConfigureBalancingOrTransport(call, context, cancellationToken);
+        }
+
+        return name is "ConfigurePrimaryHttpMessageHandler"
+            && !call.Descendants().OfType<IObjectCreationOperation>().Any(c => IsBuiltInHandler(c, context));
+    }
+
     /// <summary>
     /// Returns true if the delegate sets a service config or a custom transport, or if its body is unavailable.
     /// </summary>
@@ -156,12 +171,18 @@ internal sealed class Spof1007() : OperationRule(Rule)
         IInvocationOperation configure,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        configure.Arguments.FirstOrDefault(a => a.Parameter?.Type.TypeKind == TypeKind.Delegate) is not { } argument
-        || SourceOperations.Get(context).GetDelegateBody(argument.Value, cancellationToken) is not { } body
-        || body.FindPropertyAssignments("ServiceConfig").Any()
-        || body.FindPropertyAssignments("HttpClient").Any()
-        || body.FindPropertyAssignments("HttpHandler").Any(a => !IsBuiltInHandler(a.Value, context));
+    )
+    {
+        var argument = configure.Arguments.FirstOrDefault(a => a.Parameter?.Type.TypeKind == TypeKind.Delegate);
+        if (argument is null || SourceOperations.Get(context).GetDelegateBody(argument.Value, cancellationToken) is not { } body)
+        {
+            return true;
+        }
+
+        return body.FindPropertyAssignments("ServiceConfig").Any()
+            || body.FindPropertyAssignments("HttpClient").Any()
+            || body.FindPropertyAssignments("HttpHandler").Any(a => !IsBuiltInHandler(a.Value, context));
+    }
 
     private static bool IsBuiltInHandler(IOperation handler, FactContext context) =>
         handler.UnwrapConversionsAndAwaits() is IObjectCreationOperation creation

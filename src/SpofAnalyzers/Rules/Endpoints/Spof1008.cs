@@ -41,12 +41,22 @@ internal sealed class Spof1008() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            EndpointSinks.FindSink(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } sink
-            || DescribeServerKind(sink.Server.Key) is not { } kind
-            || FindSingleHost(sink, context) is not var (host, configurationLocation)
-            || !ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location)
-        )
+        if (EndpointSinks.FindSink(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } sink)
+        {
+            return null;
+        }
+
+        if (DescribeServerKind(sink.Server.Key) is not { } kind)
+        {
+            return null;
+        }
+
+        if (FindSingleHost(sink, context) is not var (host, configurationLocation))
+        {
+            return null;
+        }
+
+        if (!ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location))
         {
             return null;
         }

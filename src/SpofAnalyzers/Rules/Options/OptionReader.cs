@@ -19,11 +19,15 @@ internal sealed class OptionReader
         _firstTreeOptions = firstTree is null ? null : provider.GetOptions(firstTree);
     }
 
-    public string? GetString(string key) =>
-        (_firstTreeOptions is not null && _firstTreeOptions.TryGetValue(key, out var value))
-        || _globalOptions.TryGetValue(key, out value)
-            ? TrimToNull(value)
-            : null;
+    public string? GetString(string key)
+    {
+        if (_firstTreeOptions is not null && _firstTreeOptions.TryGetValue(key, out var treeValue))
+        {
+            return TrimToNull(treeValue);
+        }
+
+        return _globalOptions.TryGetValue(key, out var globalValue) ? TrimToNull(globalValue) : null;
+    }
 
     public string? GetBuildProperty(string name) => GetString("build_property." + name);
 

@@ -51,11 +51,15 @@ internal static class OwnedDomainInference
         foreach (var property in new[] { "RepositoryUrl", "PackageProjectUrl" })
         {
             if (
-                options.GetBuildProperty(property) is { } url
-                && UriEndpointParser.Parse(url) is { Endpoints: [var endpoint, ..] }
-                && HostClassifier.Classify(endpoint.Host, HostClassifierOptions.Empty).Class == HostClass.PublicName
-                && !GitHostDomains.Any(f => HostClassifier.IsDomainOrSubdomain(endpoint.Host, f))
+                options.GetBuildProperty(property) is not { } url
+                || UriEndpointParser.Parse(url) is not { Endpoints: [var endpoint, ..] }
             )
+            {
+                continue;
+            }
+
+            var isPublicName = HostClassifier.Classify(endpoint.Host, HostClassifierOptions.Empty).Class == HostClass.PublicName;
+            if (isPublicName && !GitHostDomains.Any(gitHost => HostClassifier.IsDomainOrSubdomain(endpoint.Host, gitHost)))
             {
                 domains.Add(HostClassifier.GetRegistrableDomain(endpoint.Host));
             }

@@ -54,15 +54,7 @@ internal static class ProjectKindDetector
             return configuredKind;
         }
 
-        var output = options.GetBuildProperty("OutputType");
-        if (
-            compilation.Options.OutputKind == OutputKind.WindowsApplication
-            || string.Equals(output, "WinExe", StringComparison.OrdinalIgnoreCase)
-            || options.IsBuildPropertyTrue("UseMaui")
-            || options.IsBuildPropertyTrue("UseWPF")
-            || options.IsBuildPropertyTrue("UseWindowsForms")
-            || compilation.ReferencedAssemblyNames.Any(r => UIFrameworkAssemblyNames.Contains(r.Name))
-        )
+        if (HasUserInterface(compilation, options))
         {
             return ApplicationKind.Client;
         }
@@ -82,19 +74,42 @@ internal static class ProjectKindDetector
         return isHosted ? ApplicationKind.Server : ApplicationKind.Tool;
     }
 
+    private static bool HasUserInterface(Compilation compilation, OptionReader options)
+    {
+        var output = options.GetBuildProperty("OutputType");
+        if (
+            compilation.Options.OutputKind == OutputKind.WindowsApplication
+            || string.Equals(output, "WinExe", StringComparison.OrdinalIgnoreCase)
+        )
+        {
+            return true;
+        }
+
+        return options.IsBuildPropertyTrue("UseMaui")
+            || options.IsBuildPropertyTrue("UseWPF")
+            || options.IsBuildPropertyTrue("UseWindowsForms")
+            || compilation.ReferencedAssemblyNames.Any(r => UIFrameworkAssemblyNames.Contains(r.Name));
+    }
+
     /// <summary>
     /// Returns true if a library is probably a layer of a server application. A compilation cannot see the projects that
     /// reference it, so this checks whether the library uses dependency injection or a data store client. A library that is
     /// packed as a NuGet package is not a layer.
     /// </summary>
-    public static bool IsServerLayerLibrary(Compilation compilation, OptionReader options, LibraryModels models) =>
-        options.GetEnum<ApplicationKind>(OptionKeys.ApplicationKind) is null
-        && !options.IsBuildPropertyTrue("GeneratePackageOnBuild")
-        && compilation.ReferencedAssemblyNames.Any(r =>
-            r.Name == "Microsoft.Extensions.DependencyInjection.Abstractions"
-            || (
-                !r.Name.StartsWith("System.", StringComparison.Ordinal)
-                && models.Libraries.Any(l => l.MatchesPackage(r.Name) && l.HasClients)
-            )
+    public static bool IsServerLayerLibrary(Compilation compilation, OptionReader options, LibraryModels models)
+    {
+        var isKindConfigured = options.GetEnum<ApplicationKind>(OptionKeys.ApplicationKind) is not null;
+        if (isKindConfigured || options.IsBuildPropertyTrue("GeneratePackageOnBuild"))
+        {
+            return false;
+        }
+
+        return compilation.ReferencedAssemblyNames.Any(r =>
+            r.Name == "Microsoft.Extensions.DependencyInjection.Abstractions" || IsClientLibrary(r.Name, models)
         );
+    }
+
+    private static bool IsClientLibrary(string assemblyName, LibraryModels models) =>
+        !assemblyName.StartsWith("System.", StringComparison.Ordinal)
+        && models.Libraries.Any(l => l.MatchesPackage(assemblyName) && l.HasClients);
 }

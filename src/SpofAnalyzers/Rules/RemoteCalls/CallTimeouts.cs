@@ -16,12 +16,12 @@ internal static class CallTimeouts
         ClientCallSite? firstWithoutTimeout = null;
         foreach (var site in client.Calls)
         {
-            if (
-                site.Location.SourceTree is not { } tree
-                || tree.GetText(cancellationToken).ToString().IndexOf("event-stream", StringComparison.OrdinalIgnoreCase) >= 0
-                || GetInvocation(site, context, cancellationToken) is not { } call
-                || IsStreamingCall(call)
-            )
+            if (site.Location.SourceTree is not { } tree || MentionsEventStream(tree, cancellationToken))
+            {
+                return null;
+            }
+
+            if (GetInvocation(site, context, cancellationToken) is not { } call || IsStreamingCall(call))
             {
                 return null;
             }
@@ -34,6 +34,9 @@ internal static class CallTimeouts
 
         return firstWithoutTimeout;
     }
+
+    private static bool MentionsEventStream(SyntaxTree tree, CancellationToken cancellationToken) =>
+        tree.GetText(cancellationToken).ToString().IndexOf("event-stream", StringComparison.OrdinalIgnoreCase) >= 0;
 
     /// <summary>Returns the invocation at a call site, or null if its source is unavailable.</summary>
     public static IInvocationOperation? GetInvocation(

@@ -16,35 +16,41 @@ internal sealed class ProviderCallFinder(FactContext context, CancellationToken 
     public IInvocationOperation? FindCallWithoutFailover(IOperation choice)
     {
         var branches = GetBranches(choice).OfType<IOperation>().ToList();
-        var provider = branches
-            .SelectMany(SourceOperations.GetReturnedValues)
-            .Prepend(choice)
-            .Select(value => value.Type)
-            .OfType<INamedTypeSymbol>()
-            .FirstOrDefault(type => !type.DeclaringSyntaxReferences.IsEmpty && GetRemoteMethods(type).Any());
-        if (provider is not null)
+        var yieldedValues = branches.SelectMany(SourceOperations.GetReturnedValues).Prepend(choice);
+        var yieldedTypes = yieldedValues.Select(value => value.Type).OfType<INamedTypeSymbol>();
+        var provider = yieldedTypes.FirstOrDefault(type =>
+            !type.DeclaringSyntaxReferences.IsEmpty && GetRemoteMethods(type).Any()
+        );
+        return provider is null ? FindUnhandledBranchCall(branches) : FindUnhandledProviderCall(provider);
+    }
+
+    private IInvocationOperation? FindUnhandledProviderCall(INamedTypeSymbol provider)
+    {
+        foreach (var method in GetRemoteMethods(provider))
         {
             // The provider may be stored or injected, so every call of its method must lack a handler.
-            return GetRemoteMethods(provider)
-                .Select(method => Callers.Get(context).FindInvocations(method, cancellationToken).ToList())
-                .FirstOrDefault(calls => calls.Count > 0 && calls.TrueForAll(_surroundings.IsNeverHandled))
-                ?[0];
+            var calls = Callers.Get(context).FindInvocations(method, cancellationToken).ToList();
+            if (calls.Count > 0 && calls.TrueForAll(_surroundings.IsNeverHandled))
+            {
+                return calls[0];
+            }
         }
 
-        var alternatives = branches
-            .Select(branch =>
-                Callees
-                    .GetCalls(branch)
-                    .FirstOrDefault(call => call.Instance is not null && PropagatesRemoteFailure(call.TargetMethod))
-            )
-            .OfType<IInvocationOperation>()
-            .ToList();
+        return null;
+    }
+
+    private IInvocationOperation? FindUnhandledBranchCall(List<IOperation> branches)
+    {
+        var alternatives = branches.Select(FindRemoteInstanceCall).OfType<IInvocationOperation>().ToList();
         var hasSeveralProviders = alternatives.Select(call => call.Instance!.Syntax.ToString()).Distinct().Count() > 1;
         var areExplicit = alternatives.TrueForAll(call => call.Instance is not IInstanceReferenceOperation);
         return hasSeveralProviders && areExplicit && alternatives.TrueForAll(_surroundings.IsNeverHandled)
             ? alternatives[0]
             : null;
     }
+
+    private IInvocationOperation? FindRemoteInstanceCall(IOperation branch) =>
+        Callees.GetCalls(branch).FirstOrDefault(call => call.Instance is not null && PropagatesRemoteFailure(call.TargetMethod));
 
     private static IEnumerable<IOperation?> GetBranches(IOperation choice) =>
         choice switch
@@ -74,11 +80,16 @@ internal sealed class ProviderCallFinder(FactContext context, CancellationToken 
             && bodies.Count(body => _remoteCallFinder.FindUnhandledRemoteCall(body) is not null) >= Math.Min(2, bodies.Count);
     }
 
-    private IEnumerable<IMethodSymbol> GetImplementations(IMethodSymbol method) =>
-        method.ContainingType is { TypeKind: TypeKind.Interface, DeclaringSyntaxReferences.IsEmpty: false } contract
-            ? _callees
-                .FindImplementations(contract, cancellationToken)
-                .Select(type => type.FindImplementationForInterfaceMember(method))
-                .OfType<IMethodSymbol>()
-            : [method];
+    private IEnumerable<IMethodSymbol> GetImplementations(IMethodSymbol method)
+    {
+        if (method.ContainingType is not { TypeKind: TypeKind.Interface, DeclaringSyntaxReferences.IsEmpty: false } contract)
+        {
+            return [method];
+        }
+
+        return _callees
+            .FindImplementations(contract, cancellationToken)
+            .Select(type => type.FindImplementationForInterfaceMember(method))
+            .OfType<IMethodSymbol>();
+    }
 }

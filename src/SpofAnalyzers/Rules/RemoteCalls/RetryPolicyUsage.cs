@@ -117,21 +117,25 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
             var wrapper = user is IArgumentOperation { Parent: IInvocationOperation receivingCall }
                 ? receivingCall
                 : user as IInvocationOperation;
-            if (
-                wrapper is null
-                || !wrapper.TargetMethod.ContainingType.IsInNamespace("Polly")
-                || !(
-                    wrapper.TargetMethod.Name.StartsWith("Wrap", StringComparison.Ordinal)
-                    || wrapper.TargetMethod.Name.StartsWith("As", StringComparison.Ordinal)
-                    || wrapper.TargetMethod.Name == "WithPolicyKey"
-                )
-            )
+            if (wrapper is null || !IsPolicyWrapperMethod(wrapper.TargetMethod))
             {
                 return current;
             }
 
             current = wrapper;
         }
+    }
+
+    private static bool IsPolicyWrapperMethod(IMethodSymbol method)
+    {
+        if (!method.ContainingType.IsInNamespace("Polly"))
+        {
+            return false;
+        }
+
+        return method.Name.StartsWith("Wrap", StringComparison.Ordinal)
+            || method.Name.StartsWith("As", StringComparison.Ordinal)
+            || method.Name == "WithPolicyKey";
     }
 
     private static bool MayBeBounded(IOperation outermost, FactContext context, CancellationToken cancellationToken) =>

@@ -93,19 +93,22 @@ internal sealed class Spof3002() : OperationRule(Rule)
         ClientCallSite call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        HttpFacts
-            .GetAllClients(context, cancellationToken)
-            .All.Any(other =>
-                !ReferenceEquals(other, client)
-                && (
-                    other.Calls.Any(c => c.PrimaryCallLocations.Contains(call.Location))
-                    || other.TypeNames.Intersect(client.TypeNames).Any()
-                )
-            )
-        || client.TypeNames.Any(name =>
+    )
+    {
+        var otherClients = HttpFacts.GetAllClients(context, cancellationToken).All.Where(c => !ReferenceEquals(c, client));
+        foreach (var other in otherClients)
+        {
+            var isFallback = other.Calls.Any(c => c.PrimaryCallLocations.Contains(call.Location));
+            if (isFallback || other.TypeNames.Intersect(client.TypeNames).Any())
+            {
+                return true;
+            }
+        }
+
+        return client.TypeNames.Any(name =>
             ServiceRegistrations.FindImplementationNames(name, context, cancellationToken).Except(client.TypeNames).Any()
         );
+    }
 
     private RuleFinding CreateFallbackFinding(
         ClientFact client,

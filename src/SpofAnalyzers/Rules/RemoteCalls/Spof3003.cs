@@ -194,19 +194,21 @@ internal sealed class Spof3003() : OperationRule(Rule)
         if (
             !ResilienceCalls.IsResilienceExtensionCall(call, context)
             || !context.ReferencedAssemblies.Contains("Grpc.Net.ClientFactory")
-            || ServiceDiscoveryConfiguration.IsEnabledForAllClients(context, cancellationToken)
-            || CompilationIdentifiers.Get(context).Contains("ServiceConfig", cancellationToken)
-            || !HttpFacts
-                .GetAllClients(context, cancellationToken)
-                .GetClientsWithHandler(call)
-                .Any(c =>
-                    c.IsGrpc
-                    && c.Handlers.FirstOrDefault(h => h.ResendsRequests)?.Call.Syntax == call.Syntax
-                    && !c
-                        .Handlers.Concat(c.Defaults.Handlers)
-                        .Any(h => h.IsServiceDiscovery || h.MethodName == "ConfigurePrimaryHttpMessageHandler")
-                )
         )
+        {
+            return null;
+        }
+
+        if (
+            ServiceDiscoveryConfiguration.IsEnabledForAllClients(context, cancellationToken)
+            || CompilationIdentifiers.Get(context).Contains("ServiceConfig", cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        var clients = HttpFacts.GetAllClients(context, cancellationToken).GetClientsWithHandler(call);
+        if (!clients.Any(client => IsBypassedByGrpcChannel(call, client)))
         {
             return null;
         }
@@ -219,5 +221,22 @@ internal sealed class Spof3003() : OperationRule(Rule)
             "Add a RetryPolicy to the ServiceConfig"
         );
         return finding with { Severity = DiagnosticSeverity.Info };
+    }
+
+    private static bool IsBypassedByGrpcChannel(IInvocationOperation handlerCall, ClientFact client)
+    {
+        if (!client.IsGrpc)
+        {
+            return false;
+        }
+
+        var firstRetryHandler = client.Handlers.FirstOrDefault(h => h.ResendsRequests);
+        if (firstRetryHandler?.Call.Syntax != handlerCall.Syntax)
+        {
+            return false;
+        }
+
+        var allHandlers = client.Handlers.Concat(client.Defaults.Handlers);
+        return !allHandlers.Any(h => h.IsServiceDiscovery || h.MethodName == "ConfigurePrimaryHttpMessageHandler");
     }
 }

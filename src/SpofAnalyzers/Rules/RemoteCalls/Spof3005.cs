@@ -37,48 +37,63 @@ internal sealed class Spof3005() : OperationRule(Rule)
         foreach (var client in clients.GetClientsWithHandler(call))
         {
             var handler = client.Handlers.First(h => h.Call.Syntax == call.Syntax);
-            if (
-                !handler.ResendsRequests
-                || client.HedgingRoutes is not null
-                || ClientAddresses.IsFixedHost(client.Address, context)
-            )
+            if (AnalyzeClientHandler(client, handler, context) is { } finding)
             {
-                continue;
-            }
-
-            if (
-                Spof3004.GetOuterHandlers(client.Handlers, handler).LastOrDefault(h => h.IsServiceDiscovery) is
-                { } clientDiscovery
-            )
-            {
-                return CreateHandlerOrderFinding(handler, clientDiscovery, "", client);
-            }
-
-            // If the defaults also retry, the defect is stacking (SPOF3004): the outer handler can still select another instance.
-            if (
-                client.Defaults.Handlers.FirstOrDefault(h =>
-                    h.IsServiceDiscovery && !BranchAnalysis.IsConditional(h.SetupCall.Syntax)
-                )
-                    is { } defaultDiscovery
-                && !client.Defaults.Handlers.Any(h => h.ResendsRequests)
-            )
-            {
-                return CreateHandlerOrderFinding(handler, defaultDiscovery, " in the client defaults", client) with
-                {
-                    Severity = ClientAddresses.IsLogicalServiceName(client.Address)
-                        ? DiagnosticSeverity.Warning
-                        : DiagnosticSeverity.Info,
-                };
+                return finding;
             }
         }
 
         var defaults = clients.GetDefaults(cancellationToken).Handlers;
-        return
-            defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { ResendsRequests: true } defaultHandler
-            && Spof3004.GetOuterHandlers(defaults, defaultHandler).LastOrDefault(h => h.IsServiceDiscovery) is { } outerDiscovery
-            ? CreateHandlerOrderFinding(defaultHandler, outerDiscovery, "", null)
-            : null;
+        if (defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is not { ResendsRequests: true } defaultHandler)
+        {
+            return null;
+        }
+
+        if (FindOuterDiscovery(defaults, defaultHandler) is not { } outerDiscovery)
+        {
+            return null;
+        }
+
+        return CreateHandlerOrderFinding(defaultHandler, outerDiscovery, discoveryScopeText: "", client: null);
     }
+
+    private RuleFinding? AnalyzeClientHandler(ClientFact client, HandlerStep handler, FactContext context)
+    {
+        if (!handler.ResendsRequests || client.HedgingRoutes is not null || ClientAddresses.IsFixedHost(client.Address, context))
+        {
+            return null;
+        }
+
+        if (FindOuterDiscovery(client.Handlers, handler) is { } clientDiscovery)
+        {
+            return CreateHandlerOrderFinding(handler, clientDiscovery, discoveryScopeText: "", client);
+        }
+
+        var defaults = client.Defaults.Handlers;
+        var defaultDiscovery = defaults.FirstOrDefault(h =>
+            h.IsServiceDiscovery && !BranchAnalysis.IsConditional(h.SetupCall.Syntax)
+        );
+        if (defaultDiscovery is null)
+        {
+            return null;
+        }
+
+        // If the defaults also retry, the defect is stacking (SPOF3004): the outer handler can still select another instance.
+        if (defaults.Any(h => h.ResendsRequests))
+        {
+            return null;
+        }
+
+        return CreateHandlerOrderFinding(handler, defaultDiscovery, " in the client defaults", client) with
+        {
+            Severity = ClientAddresses.IsLogicalServiceName(client.Address)
+                ? DiagnosticSeverity.Warning
+                : DiagnosticSeverity.Info,
+        };
+    }
+
+    private static HandlerStep? FindOuterDiscovery(IReadOnlyList<HandlerStep> handlers, HandlerStep inner) =>
+        Spof3004.GetOuterHandlers(handlers, inner).LastOrDefault(h => h.IsServiceDiscovery);
 
     private RuleFinding CreateHandlerOrderFinding(
         HandlerStep handler,

@@ -153,17 +153,27 @@ internal sealed class Spof3007() : OperationRule(Rule)
     private static bool IsEffectivelyInfinite(IOperation value)
     {
         var core = value.UnwrapConversionsAndAwaits();
-        return core is IMemberReferenceOperation { Member: { Name: "InfiniteTimeSpan" or "MaxValue" } }
-            || core.ConstantValue is { HasValue: true, Value: -1 or int.MaxValue }
-            || (
-                core
-                    is IInvocationOperation
-                    {
-                        TargetMethod: { Name: "FromMilliseconds" or "FromSeconds", ContainingType.Name: "TimeSpan" },
-                        Arguments: [var argument, ..]
-                    }
-                && argument.Value.ConstantValue is { HasValue: true, Value: -1 or -1L or -1d }
-            )
-            || core.GetConstantSeconds() >= 24 * 3600;
+        if (core is IMemberReferenceOperation { Member.Name: "InfiniteTimeSpan" or "MaxValue" })
+        {
+            return true;
+        }
+
+        if (core.ConstantValue is { HasValue: true, Value: -1 or int.MaxValue })
+        {
+            return true;
+        }
+
+        return IsTimeSpanOfMinusOne(core) || core.GetConstantSeconds() >= 24 * 3600;
+    }
+
+    private static bool IsTimeSpanOfMinusOne(IOperation value)
+    {
+        if (value is not IInvocationOperation { Arguments: [var argument, ..] } call)
+        {
+            return false;
+        }
+
+        return call.TargetMethod is { Name: "FromMilliseconds" or "FromSeconds", ContainingType.Name: "TimeSpan" }
+            && argument.Value.ConstantValue is { HasValue: true, Value: -1 or -1L or -1d };
     }
 }

@@ -102,19 +102,18 @@ internal sealed class Spof3008() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if a file that configures, calls or handles the client mentions idempotency.</summary>
-    private static bool MentionsIdempotency(ClientFact client, HandlerStep handler, CancellationToken cancellationToken) =>
-        client
-            .Calls.Select(c => c.Location.SourceTree)
-            .Concat([client.Location.SourceTree, handler.Call.Syntax.SyntaxTree])
-            .Concat(
-                client
-                    .Handlers.SelectMany(h => h.Call.TargetMethod.TypeArguments)
-                    .SelectMany(t => t.DeclaringSyntaxReferences)
-                    .Select(r => r.SyntaxTree)
-            )
-            .OfType<SyntaxTree>()
-            .Distinct()
-            .Any(tree =>
-                tree.GetText(cancellationToken).ToString().IndexOf("idempoten", StringComparison.OrdinalIgnoreCase) >= 0
-            );
+    private static bool MentionsIdempotency(ClientFact client, HandlerStep handler, CancellationToken cancellationToken)
+    {
+        var callFiles = client.Calls.Select(c => c.Location.SourceTree);
+        SyntaxTree?[] setupFiles = [client.Location.SourceTree, handler.Call.Syntax.SyntaxTree];
+        var handlerFiles = client
+            .Handlers.SelectMany(h => h.Call.TargetMethod.TypeArguments)
+            .SelectMany(t => t.DeclaringSyntaxReferences)
+            .Select(r => r.SyntaxTree);
+
+        var files = callFiles.Concat(setupFiles).Concat(handlerFiles).OfType<SyntaxTree>().Distinct();
+        return files.Any(tree =>
+            tree.GetText(cancellationToken).ToString().IndexOf("idempoten", StringComparison.OrdinalIgnoreCase) >= 0
+        );
+    }
 }

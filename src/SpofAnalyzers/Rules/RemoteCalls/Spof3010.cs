@@ -109,40 +109,62 @@ internal sealed class Spof3010() : OperationRule(Rule)
         CancellationToken cancellationToken
     )
     {
+        if (assignment.Value.GetConstantInt32() != int.MaxValue)
+        {
+            return null;
+        }
+
         // The standard handlers are not checked, because their total timeout ends the retries regardless of the count.
+        if (FindConfiguredAddRetryCall(assignment) is not { } retry || HasCircuitBreakerOrOuterTimeout(retry))
+        {
+            return null;
+        }
+
+        var pipeline = GetOutermostCall(retry);
+        return AnalyzeUnlimitedPolicy(
+            pipeline,
+            assignment,
+            "'MaxRetryAttempts = int.MaxValue'",
+            hasDelay: true,
+            context,
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns the <c>AddRetry</c> call that receives the Polly options whose initializer has the assignment.</summary>
+    private static IInvocationOperation? FindConfiguredAddRetryCall(ISimpleAssignmentOperation assignment)
+    {
         if (
-            assignment.Value.GetConstantInt32() != int.MaxValue
-            || assignment.Target
-                is not IPropertyReferenceOperation { Instance: IInstanceReferenceOperation, Property.ContainingType: var type }
-            || !type.IsInNamespace("Polly")
-            || assignment.Parent?.Parent is not IObjectCreationOperation options
-            || options.GetParentSkippingConversions()
-                is not IArgumentOperation { Parent: IInvocationOperation { TargetMethod.Name: "AddRetry" } retry }
-            || HasCircuitBreakerOrOuterTimeout(retry)
+            assignment.Target is not IPropertyReferenceOperation { Instance: IInstanceReferenceOperation } target
+            || !target.Property.ContainingType.IsInNamespace("Polly")
         )
         {
             return null;
         }
 
-        IOperation pipeline = retry;
-        while (
-            pipeline.GetParentSkippingConversions() is IInvocationOperation
-            || pipeline.GetParentSkippingConversions() is IArgumentOperation { Parent: IInvocationOperation }
-        )
+        if (assignment.Parent?.Parent is not IObjectCreationOperation options)
         {
-            pipeline = pipeline.GetParentSkippingConversions() is IArgumentOperation { Parent: { } parent }
-                ? parent
-                : pipeline.GetParentSkippingConversions()!;
+            return null;
         }
 
-        return AnalyzeUnlimitedPolicy(
-            pipeline,
-            assignment,
-            "'MaxRetryAttempts = int.MaxValue'",
-            true,
-            context,
-            cancellationToken
-        );
+        var argument = options.GetParentSkippingConversions() as IArgumentOperation;
+        return argument?.Parent is IInvocationOperation { TargetMethod.Name: "AddRetry" } retry ? retry : null;
+    }
+
+    private static IInvocationOperation GetOutermostCall(IInvocationOperation call)
+    {
+        var current = call;
+        while (true)
+        {
+            var parent = current.GetParentSkippingConversions();
+            var consumer = parent is IArgumentOperation ? parent.Parent : parent;
+            if (consumer is not IInvocationOperation outerCall)
+            {
+                return current;
+            }
+
+            current = outerCall;
+        }
     }
 
     /// <summary>Returns true if the pipeline has a circuit breaker, or a timeout that wraps the retry.</summary>

@@ -28,14 +28,19 @@ internal sealed class Spof3011() : OperationRule(Rule)
             IObjectCreationOperation creation => DescribeRetriesDisabledByConstructor(creation, context),
             _ => null,
         };
-        return
-            found is not { } sdk
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || PollyWrappedSdkIndex.GetOrCreate(context, cancellationToken).MayContain(sdk.Root)
-            ? null
-            : CreateFinding(operation.Syntax.GetLocation(), FixText, sdk.Subject, sdk.Client)
-                .WithProperty("dependencyKind", "sdk")
-                .WithProperty("clientName", sdk.Client);
+        if (found is not { } sdk || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
+        {
+            return null;
+        }
+
+        if (PollyWrappedSdkIndex.GetOrCreate(context, cancellationToken).MayContain(sdk.Root))
+        {
+            return null;
+        }
+
+        return CreateFinding(operation.Syntax.GetLocation(), FixText, sdk.Subject, sdk.Client)
+            .WithProperty("dependencyKind", "sdk")
+            .WithProperty("clientName", sdk.Client);
     }
 
     private static (string Subject, string Client, string Root)? DescribeRetriesDisabledByAssignment(
@@ -105,19 +110,23 @@ internal sealed class Spof3011() : OperationRule(Rule)
     /// </summary>
     private static bool LacksReliabilitySettings(IObjectCreationOperation creation)
     {
-        if (
-            creation.Arguments.FindArgument("httpClient")?.UnwrapConversionsAndAwaits()
-                is { ConstantValue: not { HasValue: true, Value: null } }
-            || creation.Arguments.FindArgument("webProxy")?.UnwrapConversionsAndAwaits()
-                is { ConstantValue: not { HasValue: true, Value: null } }
-        )
+        if (HasNonNullArgument(creation, "httpClient") || HasNonNullArgument(creation, "webProxy"))
         {
             return false;
         }
 
-        return creation.Arguments.FindArgument("options") is not { } options
-            ? creation.Arguments.FindArgument("apiKey") is not null
-            : ObjectPropertyValues.FromExpression(options) is { Origin: IObjectCreationOperation } settings
-                && settings["ReliabilitySettings"] is null;
+        if (creation.Arguments.FindArgument("options") is not { } options)
+        {
+            return creation.Arguments.FindArgument("apiKey") is not null;
+        }
+
+        var settings = ObjectPropertyValues.FromExpression(options);
+        return settings.Origin is IObjectCreationOperation && settings["ReliabilitySettings"] is null;
+    }
+
+    private static bool HasNonNullArgument(IObjectCreationOperation creation, string parameterName)
+    {
+        var argument = creation.Arguments.FindArgument(parameterName)?.UnwrapConversionsAndAwaits();
+        return argument is { ConstantValue: not { HasValue: true, Value: null } };
     }
 }

@@ -29,10 +29,17 @@ internal sealed class Spof3013() : OperationRule(Rule)
         if (
             operation is not IInvocationOperation call
             || UnhandledRemoteCallFinder.DescribeRemoteDependency(call, context) is not { } dependency
-            || CodePhase.GetPhase(call, context, cancellationToken) != UsePhase.Startup
-            || !IsFailureUnhandledByCallers(call, context, cancellationToken)
-            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
         )
+        {
+            return null;
+        }
+
+        if (CodePhase.GetPhase(call, context, cancellationToken) != UsePhase.Startup)
+        {
+            return null;
+        }
+
+        if (!IsFailureUnhandledByCallers(call, context, cancellationToken) || DevelopmentOnlyCode.IsDevelopmentOnly(call))
         {
             return null;
         }

@@ -30,14 +30,27 @@ internal sealed class Spof3015() : UnprotectedClientRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        if (
-            client.TimeoutAssignments.Count > 0
-            || call is not { IsFailurePropagated: true, HasTimeout: false, Location.SourceTree: { } file }
-            || ThirdPartyDestination.FindForCall(client, call, context) is not null
-            || DescribeService(client, call.GetEffectiveAddress(client), context) is not { } service
-            || CustomDeadlines.MayExistIn([file], cancellationToken)
-            || IsInHealthCheck(call, context, cancellationToken)
-        )
+        if (client.TimeoutAssignments.Count > 0 || call.HasTimeout)
+        {
+            return null;
+        }
+
+        if (call is not { IsFailurePropagated: true, Location.SourceTree: { } file })
+        {
+            return null;
+        }
+
+        if (ThirdPartyDestination.FindForCall(client, call, context) is not null)
+        {
+            return null;
+        }
+
+        if (DescribeService(client, call.GetEffectiveAddress(client), context) is not { } service)
+        {
+            return null;
+        }
+
+        if (CustomDeadlines.MayExistIn([file], cancellationToken) || IsInHealthCheck(call, context, cancellationToken))
         {
             return null;
         }

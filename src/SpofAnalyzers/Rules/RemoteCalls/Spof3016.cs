@@ -24,19 +24,28 @@ internal sealed class Spof3016() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            operation is not IObjectCreationOperation { Type: INamedTypeSymbol { TypeArguments: [var value] } type } lazy
-            || !type.IsInNamespace("System")
-            || lazy.Arguments.FindArgument("valueFactory") is not { } factory
-            || (
-                !CallProtection.IsTask(value)
-                && lazy.Arguments.FindArgument("mode")?.UnwrapConversionsAndAwaits()
-                    is IFieldReferenceOperation { Field.Name: "PublicationOnly" }
-            )
-            || FindInitializedMember(lazy) is not { } member
-            || CanBeReassigned(member, lazy, context, cancellationToken)
-            || FindRemoteMethodCalledByFactory(factory, context, cancellationToken) is not { } remoteMethod
-        )
+        if (operation is not IObjectCreationOperation { Type: INamedTypeSymbol { TypeArguments: [var value] } type } lazy)
+        {
+            return null;
+        }
+
+        if (!type.IsInNamespace("System") || lazy.Arguments.FindArgument("valueFactory") is not { } factory)
+        {
+            return null;
+        }
+
+        // 'PublicationOnly' does not cache an exception, but it does cache a faulted task.
+        if (!CallProtection.IsTask(value) && IsPublicationOnly(lazy))
+        {
+            return null;
+        }
+
+        if (FindInitializedMember(lazy) is not { } member || CanBeReassigned(member, lazy, context, cancellationToken))
+        {
+            return null;
+        }
+
+        if (FindRemoteMethodCalledByFactory(factory, context, cancellationToken) is not { } remoteMethod)
         {
             return null;
         }
@@ -58,6 +67,10 @@ internal sealed class Spof3016() : OperationRule(Rule)
         return CreateFinding(member.Locations[0], FixText, member.ContainingType.Name + "." + member.Name, remoteMethod.Name)
             .WithAdditionalLocations(factory.Syntax.GetLocation());
     }
+
+    private static bool IsPublicationOnly(IObjectCreationOperation lazy) =>
+        lazy.Arguments.FindArgument("mode")?.UnwrapConversionsAndAwaits()
+            is IFieldReferenceOperation { Field.Name: "PublicationOnly" };
 
     /// <summary>Returns true if other code can assign a new value, for example after a failure.</summary>
     private static bool CanBeReassigned(ISymbol member, IOperation lazy, FactContext context, CancellationToken cancellationToken)

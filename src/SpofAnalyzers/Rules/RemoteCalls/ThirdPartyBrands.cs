@@ -64,11 +64,17 @@ internal static class ThirdPartyBrands
     private static int IndexOfIgnoreCase(string name, string brand, int start) =>
         name.IndexOf(brand, start, StringComparison.OrdinalIgnoreCase);
 
-    private static bool IsWordStart(string name, int index) =>
-        index == 0
-        || !char.IsLetter(name[index - 1])
-        || (char.IsUpper(name[index]) && char.IsLower(name[index - 1]))
-        || (name[index - 1] == 'I' && index == 1);
+    private static bool IsWordStart(string name, int index)
+    {
+        if (index == 0 || !char.IsLetter(name[index - 1]))
+        {
+            return true;
+        }
+
+        var startsCamelCaseWord = char.IsUpper(name[index]) && char.IsLower(name[index - 1]);
+        var followsInterfacePrefix = index == 1 && name[0] == 'I';
+        return startsCamelCaseWord || followsInterfacePrefix;
+    }
 
     private static bool IsWordEnd(string name, int end) => end == name.Length || !char.IsLower(name[end]);
 }

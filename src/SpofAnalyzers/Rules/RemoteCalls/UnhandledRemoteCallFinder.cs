@@ -78,30 +78,36 @@ internal sealed class UnhandledRemoteCallFinder(FactContext context, Cancellatio
     /// </summary>
     private bool IsLibraryCallToServer(IInvocationOperation call)
     {
-        if (
-            call.TargetMethod
-            is not {
-                DeclaringSyntaxReferences.IsEmpty: true,
-                Name: var name,
-                ContainingType: var owner,
-                ContainingAssembly.Name: var assembly
-            }
-        )
+        var method = call.TargetMethod;
+        if (!method.DeclaringSyntaxReferences.IsEmpty || method.ContainingAssembly is not { } assembly)
         {
             return false;
         }
 
+        var owner = method.ContainingType;
         if (owner.Name is "DbContext" or "DbSet" or "EntityFrameworkQueryableExtensions")
         {
-            return context.Options.Models.GetDbContextCalls(owner.Name).Contains(owner.Name, name);
+            return context.Options.Models.GetDbContextCalls(owner.Name).Contains(owner.Name, method.Name);
         }
 
-        return call.GetReceiver()?.Type?.Name is { } receiver
-            && context.Options.Models.Libraries.Any(l =>
-                l.RemoteCalls is { } calls
-                && calls.Contains(receiver, name)
-                && !calls.ReceiveMethodNames.Contains(name)
-                && l.MatchesPackage(assembly)
-            );
+        if (call.GetReceiver()?.Type?.Name is not { } receiver)
+        {
+            return false;
+        }
+
+        foreach (var library in context.Options.Models.Libraries)
+        {
+            if (library.RemoteCalls is not { } calls || !calls.Contains(receiver, method.Name))
+            {
+                continue;
+            }
+
+            if (!calls.ReceiveMethodNames.Contains(method.Name) && library.MatchesPackage(assembly.Name))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 }

@@ -94,39 +94,61 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
         IEnumerable<ClientFact> clients,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        clients
-            .Where(c =>
-                AppliesTo(context) && !c.IsDevelopmentOnly && c.Use != ClientUse.Unused && !c.Resilience.IsPresentOrUnknown
-            )
-            .Where(c => !c.IsUsingFactoryDefaults || !MayReferencingProjectAddDefaultResilience(context, cancellationToken))
-            .SelectMany(client =>
-                client
-                    .Calls.Where(c =>
-                        c
-                            is {
-                                IsInResiliencePipeline: false,
-                                IsFallback: false,
-                                Outcome: CallOutcome.Propagates or CallOutcome.Rethrows
-                            }
-                    )
-                    .Select(c => AnalyzeCall(client, c, context, cancellationToken))
-                    .OfType<RuleFinding>()
-                    .OrderByDescending(f => f.Severity)
-                    .Take(1)
-            );
+    )
+    {
+        foreach (var client in clients)
+        {
+            if (!AppliesTo(context) || client.IsDevelopmentOnly || client.Use == ClientUse.Unused)
+            {
+                continue;
+            }
+
+            if (client.Resilience.IsPresentOrUnknown)
+            {
+                continue;
+            }
+
+            if (client.IsUsingFactoryDefaults && MayReferencingProjectAddDefaultResilience(context, cancellationToken))
+            {
+                continue;
+            }
+
+            var findings = client
+                .Calls.Where(IsUnprotectedCall)
+                .Select(call => AnalyzeCall(client, call, context, cancellationToken))
+                .OfType<RuleFinding>();
+            if (findings.OrderByDescending(f => f.Severity).FirstOrDefault() is { } mostSevere)
+            {
+                yield return mostSevere;
+            }
+        }
+    }
+
+    private static bool IsUnprotectedCall(ClientCallSite call) =>
+        call is { IsInResiliencePipeline: false, IsFallback: false, Outcome: CallOutcome.Propagates or CallOutcome.Rethrows };
 
     /// <summary>Returns true if a project that references this library may add resilience to all factory clients.</summary>
-    private static bool MayReferencingProjectAddDefaultResilience(FactContext context, CancellationToken cancellationToken) =>
-        context.Sources.ReferencingCompilations.Count > 0
-        && context
+    private static bool MayReferencingProjectAddDefaultResilience(FactContext context, CancellationToken cancellationToken)
+    {
+        if (context.Sources.ReferencingCompilations.Count == 0)
+        {
+            return false;
+        }
+
+        return context
             .Sources.OtherCompilations.SelectMany(c => c.SyntaxTrees)
             .SelectMany(t => IdentifierSearch.FindIdentifiers("ConfigureHttpClientDefaults", t, cancellationToken))
-            .Any(name =>
-                SyntaxNameIndex.GetInvocation(name)?.ArgumentList.Arguments is not [{ Expression: LambdaExpressionSyntax setup }]
-                || setup
-                    .Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax)
-                    .OfType<InvocationExpressionSyntax>()
-                    .Any(c => !ResilienceNames.IsNeutralSetup(SyntaxNameIndex.GetSimpleName(c)))
-            );
+            .Any(name => MayAddResilience(SyntaxNameIndex.GetInvocation(name)));
+    }
+
+    private static bool MayAddResilience(InvocationExpressionSyntax? configureDefaults)
+    {
+        if (configureDefaults?.ArgumentList.Arguments is not [{ Expression: LambdaExpressionSyntax setup }])
+        {
+            return true;
+        }
+
+        var setupCalls = setup.Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax).OfType<InvocationExpressionSyntax>();
+        return setupCalls.Any(c => !ResilienceNames.IsNeutralSetup(SyntaxNameIndex.GetSimpleName(c)));
+    }
 }

@@ -63,14 +63,17 @@ internal static class CacheRegistrationAnalysis
                 && !DevelopmentOnlyCode.IsDevelopmentOnly(c)
             );
 
-    private static bool IsSharedCacheMethodName(string name) =>
-        name.StartsWith("Add", StringComparison.Ordinal)
-        && !NonSharedCacheMethodNames.Contains(name)
-        && (
-            name.IndexOf("Cache", StringComparison.Ordinal) >= 0
+    private static bool IsSharedCacheMethodName(string name)
+    {
+        if (!name.StartsWith("Add", StringComparison.Ordinal) || NonSharedCacheMethodNames.Contains(name))
+        {
+            return false;
+        }
+
+        return name.IndexOf("Cache", StringComparison.Ordinal) >= 0
             || name.IndexOf("Caching", StringComparison.Ordinal) >= 0
-            || name.IndexOf("Memcached", StringComparison.Ordinal) >= 0
-        );
+            || name.IndexOf("Memcached", StringComparison.Ordinal) >= 0;
+    }
 
     /// <summary>
     /// Returns true if the file uses the interface as a base type, in <c>typeof</c>, or as the type argument of a method that is
@@ -111,36 +114,45 @@ internal static class CacheRegistrationAnalysis
             .Compilation.SyntaxTrees.Select(t => SyntaxNameIndex.Get(t, cancellationToken))
             .SelectMany(names => names.CallNames.Where(IsSharedCacheMethodName).SelectMany(names.GetCalls))
             .ToList();
-        return !RegistrationConditions.IsInNonProductionBranch(memoryCacheCall)
-            && (
-                sharedCacheCalls.Exists(o =>
-                    BranchAnalysis.AreMutuallyExclusive(o, memoryCacheCall)
-                    || BranchAnalysis.AreMutuallyExclusive(memoryCacheCall, o)
-                )
-                || (
-                    sharedCacheCalls.Count > 0
-                    && RegistrationConditions.IsConditional(memoryCacheCall)
-                    && sharedCacheCalls.TrueForAll(RegistrationConditions.IsConditional)
-                )
-            );
+        if (RegistrationConditions.IsInNonProductionBranch(memoryCacheCall))
+        {
+            return false;
+        }
+
+        var hasSharedCacheInOtherBranch = sharedCacheCalls.Exists(call =>
+            BranchAnalysis.AreMutuallyExclusive(call, memoryCacheCall)
+            || BranchAnalysis.AreMutuallyExclusive(memoryCacheCall, call)
+        );
+        if (hasSharedCacheInOtherBranch)
+        {
+            return true;
+        }
+
+        return sharedCacheCalls.Count > 0
+            && RegistrationConditions.IsConditional(memoryCacheCall)
+            && sharedCacheCalls.TrueForAll(RegistrationConditions.IsConditional);
     }
 
     /// <summary>
     /// Returns true if a function writes to the distributed cache and awaits nothing else. The value then has no other source or
     /// store, so the cache holds the only copy.
     /// </summary>
-    public static bool HoldsOnlyCopyOfData(FactContext context, CancellationToken cancellationToken) =>
-        new[] { "SetAsync", "SetStringAsync" }
+    public static bool HoldsOnlyCopyOfData(FactContext context, CancellationToken cancellationToken)
+    {
+        var cacheWrites = new[] { "SetAsync", "SetStringAsync" }
             .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
-            .Where(IsDistributedCacheCall)
-            .Any(call =>
-                call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText.Contains("Cach") != true
-                && Callbacks
-                    .GetScope(call)
-                    .Descendants()
-                    .OfType<IAwaitOperation>()
-                    .All(waited => waited.Descendants().OfType<IInvocationOperation>().Any(IsDistributedCacheCall))
-            );
+            .Where(IsDistributedCacheCall);
+        return cacheWrites.Any(write => !IsInCachingType(write) && AwaitsOnlyCacheCalls(Callbacks.GetScope(write)));
+    }
+
+    private static bool IsInCachingType(IOperation operation) =>
+        operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText.Contains("Cach") == true;
+
+    private static bool AwaitsOnlyCacheCalls(IOperation scope)
+    {
+        var awaits = scope.Descendants().OfType<IAwaitOperation>();
+        return awaits.All(awaited => awaited.Descendants().OfType<IInvocationOperation>().Any(IsDistributedCacheCall));
+    }
 
     private static bool IsDistributedCacheCall(IInvocationOperation call) =>
         call.GetReceiver()?.UnwrapConversions().Type?.Name == "IDistributedCache";

@@ -16,15 +16,28 @@ internal static class DelegateQueueAnalysis
         CancellationToken cancellationToken
     )
     {
-        if (
-            call.Instance?.Type is not INamedTypeSymbol { TypeArguments: [{ TypeKind: TypeKind.Delegate } delegateType] }
-            || WorkChannelAnalysis.GetContainerReference(call.Instance)
-                is not IMemberReferenceOperation { Member: { ContainingType: var owner } queue }
-            || owner.DeclaringSyntaxReferences.IsEmpty
-            || ContainerOperations.UsesDroppingChannel(owner, cancellationToken)
-            || FindWorkItem(call, context, cancellationToken) is not var (item, enqueueLocation)
-            || !IsDequeuedByHostedService(owner, delegateType, context, cancellationToken)
-        )
+        if (call.Instance?.Type is not INamedTypeSymbol { TypeArguments: [{ TypeKind: TypeKind.Delegate } delegateType] })
+        {
+            return null;
+        }
+
+        if (WorkChannelAnalysis.GetContainerReference(call.Instance) is not IMemberReferenceOperation { Member: { } queue })
+        {
+            return null;
+        }
+
+        var owner = queue.ContainingType;
+        if (owner.DeclaringSyntaxReferences.IsEmpty || ContainerOperations.UsesDroppingChannel(owner, cancellationToken))
+        {
+            return null;
+        }
+
+        if (FindWorkItem(call, context, cancellationToken) is not var (item, enqueueLocation))
+        {
+            return null;
+        }
+
+        if (!IsDequeuedByHostedService(owner, delegateType, context, cancellationToken))
         {
             return null;
         }

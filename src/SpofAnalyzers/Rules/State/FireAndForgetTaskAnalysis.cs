@@ -9,13 +9,18 @@ internal static class FireAndForgetTaskAnalysis
     /// <returns>Null unless a request handler discards the task and has not written to a store before.</returns>
     public static INamedTypeSymbol? FindCapturedDomainType(IInvocationOperation taskRunCall, FactContext context)
     {
-        if (
-            !IsResultDiscarded(taskRunCall)
-            || taskRunCall.Arguments.FirstOrDefault()?.Value is not { } argument
-            || ObjectPropertyValues.GetLambda(argument) is not { } lambda
-            || !IsInRequestHandler(taskRunCall)
-            || WorkChannelAnalysis.HasPrecedingStoreWrite(taskRunCall)
-        )
+        if (!IsResultDiscarded(taskRunCall))
+        {
+            return null;
+        }
+
+        var argument = taskRunCall.Arguments.FirstOrDefault()?.Value;
+        if (argument is null || ObjectPropertyValues.GetLambda(argument) is not { } lambda)
+        {
+            return null;
+        }
+
+        if (!IsInRequestHandler(taskRunCall) || WorkChannelAnalysis.HasPrecedingStoreWrite(taskRunCall))
         {
             return null;
         }

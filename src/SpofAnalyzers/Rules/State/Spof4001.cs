@@ -45,12 +45,12 @@ internal sealed class Spof4001() : FactRule(Rule)
     /// </returns>
     public static RuleFinding? AnalyzeState(StateFact fact, FactContext context)
     {
-        if (
-            fact.IsDrainedByHostedService
-            || fact.IsMessagingPersistence
-            || fact.Tier > context.Options.MinReportedStateTier
-            || IsIgnored(fact, context.Options.IgnoredStateTypes)
-        )
+        if (fact.IsDrainedByHostedService || fact.IsMessagingPersistence)
+        {
+            return null;
+        }
+
+        if (fact.Tier > context.Options.MinReportedStateTier || IsIgnored(fact, context.Options.IgnoredStateTypes))
         {
             return null;
         }
@@ -66,11 +66,14 @@ internal sealed class Spof4001() : FactRule(Rule)
         }
 
         var severity = fact.Tier == StateTier.A ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
+        var shapeName = fact.Shape.ToString();
+        var camelCaseShapeName = char.ToLowerInvariant(shapeName[0]) + shapeName.Substring(1);
+        var hasSharedCache = fact.Shape == StateShape.Map && HasSharedCache(context);
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add("dependencyKind", "inProcessState")
-            .Add("stateShape", char.ToLowerInvariant(fact.Shape.ToString()[0]) + fact.Shape.ToString().Substring(1))
+            .Add("stateShape", camelCaseShapeName)
             .Add("stateTier", fact.Tier.ToString())
-            .Add("hasSharedCache", fact.Shape == StateShape.Map && HasSharedCache(context) ? "true" : null);
+            .Add("hasSharedCache", hasSharedCache ? "true" : null);
         return new RuleFinding(
             Rule,
             FixText,
@@ -94,11 +97,20 @@ internal sealed class Spof4001() : FactRule(Rule)
             .Any(call => !DevelopmentOnlyCode.IsDevelopmentOnly(call))
         && !CallSearch.ContainsAnyIdentifier(context, CancellationToken.None, "AddDistributedMemoryCache");
 
-    private static bool IsIgnored(StateFact fact, IReadOnlyCollection<string> names) =>
-        names.Count > 0
-        && (
-            names.Any(n => n == fact.ElementDescription || n.EndsWith("." + fact.ElementDescription, StringComparison.Ordinal))
-            || names.Contains(fact.Member.ContainingType.Name)
-            || names.Contains(fact.Member.ContainingType.ToDisplayString())
-        );
+    private static bool IsIgnored(StateFact fact, IReadOnlyCollection<string> names)
+    {
+        if (names.Count == 0)
+        {
+            return false;
+        }
+
+        var element = fact.ElementDescription;
+        if (names.Any(name => name == element || name.EndsWith("." + element, StringComparison.Ordinal)))
+        {
+            return true;
+        }
+
+        var owner = fact.Member.ContainingType;
+        return names.Contains(owner.Name) || names.Contains(owner.ToDisplayString());
+    }
 }

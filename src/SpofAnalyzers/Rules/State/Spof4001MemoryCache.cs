@@ -37,29 +37,37 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         }
 
         var item = StateIndex.GetOrCreate(context).DomainTypes.FindDomainType(type) ?? (isUnrecoverable ? type : null);
+        if (item is null || context.Options.IgnoredStateTypes.Contains(item.Name))
+        {
+            return null;
+        }
+
+        if (!isUnrecoverable && !CodePhase.RunsWhileServing(operation, context))
+        {
+            return null;
+        }
+
         if (
-            item is null
-            || context.Options.IgnoredStateTypes.Contains(item.Name)
-            || !(isUnrecoverable || CodePhase.RunsWhileServing(operation, context))
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetScope(operation))
-            || (!isUnrecoverable && HasOtherSource(type, context, cancellationToken))
         )
         {
             return null;
         }
 
+        if (!isUnrecoverable && HasOtherSource(type, context, cancellationToken))
+        {
+            return null;
+        }
+
         var severity = isUnrecoverable ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
-        return CreateFinding(
-            call.GetNameLocation(),
-            Spof4001.FixText,
-            call.GetReceiver()?.Syntax.ToString() ?? "cache",
-            item.Name
-        ) with
+        var cache = call.GetReceiver();
+        var cacheName = cache?.Syntax.ToString() ?? "cache";
+        var cacheField = (cache?.UnwrapConversionsAndAwaits() as IFieldReferenceOperation)?.Field;
+        return CreateFinding(call.GetNameLocation(), Spof4001.FixText, cacheName, item.Name) with
         {
             Severity = severity,
-            AdditionalLocations = (call.GetReceiver()?.UnwrapConversionsAndAwaits() as IFieldReferenceOperation)?.Field.Locations
-                ?? ImmutableArray<Location>.Empty,
+            AdditionalLocations = cacheField?.Locations ?? ImmutableArray<Location>.Empty,
             MultiReplicaImpact = isUnrecoverable ? (Spof4001.MultiReplicaConsequenceText, null) : null,
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "inProcessState")
@@ -116,21 +124,22 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     /// Returns true if other code in the same class reads and removes an entry without adding one. A removal without a read is
     /// ordinary cache invalidation.
     /// </summary>
-    private static bool IsRemovedWhenRead(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        CallSearch
+    private static bool IsRemovedWhenRead(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var removals = CallSearch
             .FindCallsByName("Remove", context, cancellationToken)
-            .Where(removal =>
-                IsCacheCall(removal, "Remove")
-                && removal.Syntax.SyntaxTree == call.Syntax.SyntaxTree
-                && removal.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
-                    == call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
-            )
-            .Select(Callbacks.GetScope)
-            .Any(scope =>
-                ReadsFromCache(scope)
-                && !WriteThroughDetector.ContainsPersistenceCall(scope)
-                && !scope.Descendants().Any(o => IsCacheCall(o, "Set"))
-            );
+            .Where(removal => IsCacheCall(removal, "Remove") && AreInSameType(removal.Syntax, call.Syntax));
+        return removals.Select(Callbacks.GetScope).Any(ReadsCacheWithoutStoring);
+    }
+
+    private static bool AreInSameType(SyntaxNode first, SyntaxNode second) =>
+        first.SyntaxTree == second.SyntaxTree
+        && first.FirstAncestorOrSelf<TypeDeclarationSyntax>() == second.FirstAncestorOrSelf<TypeDeclarationSyntax>();
+
+    private static bool ReadsCacheWithoutStoring(IOperation scope) =>
+        ReadsFromCache(scope)
+        && !WriteThroughDetector.ContainsPersistenceCall(scope)
+        && !scope.Descendants().Any(o => IsCacheCall(o, "Set"));
 
     private static bool ReadsFromCache(IOperation scope) =>
         scope.Descendants().Any(o => IsCacheCall(o, "TryGetValue") || IsCacheCall(o, "Get"));

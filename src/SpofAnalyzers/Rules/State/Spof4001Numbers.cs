@@ -43,39 +43,73 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
 
     public override IReadOnlyList<string> CalledMethodNames => ["Increment"];
 
-    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        node
-            is InvocationExpressionSyntax
-            {
-                Expression: MemberAccessExpressionSyntax
-                {
-                    Expression: IdentifierNameSyntax { Identifier.ValueText: "Interlocked" }
-                },
-                Parent: not ExpressionStatementSyntax
-            } call
-        && call.ArgumentList.Arguments is [{ Expression: var target }]
-        && (target as MemberAccessExpressionSyntax)?.Name is var access
-        && (access ?? target as SimpleNameSyntax)?.Identifier.ValueText is { } field
-        && IsDocumentNumber(field, call.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "");
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
+    {
+        if (node is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax method } call)
+        {
+            return false;
+        }
+
+        var isInterlockedCall = method.Expression is IdentifierNameSyntax { Identifier.ValueText: "Interlocked" };
+        var isResultUsed = call.Parent is not ExpressionStatementSyntax;
+        if (!isInterlockedCall || !isResultUsed || call.ArgumentList.Arguments is not [{ Expression: var target }])
+        {
+            return false;
+        }
+
+        var fieldName = target is MemberAccessExpressionSyntax access ? access.Name : target as SimpleNameSyntax;
+        if (fieldName is null)
+        {
+            return false;
+        }
+
+        var typeName = call.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "";
+        return IsDocumentNumber(fieldName.Identifier.ValueText, typeName);
+    }
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            operation
-                is not IInvocationOperation
-                {
-                    TargetMethod.ContainingType.Name: "Interlocked",
-                    Arguments: [{ Value: IFieldReferenceOperation { Field: var field } }]
-                }
-            || !MayApplyToNode(operation.Syntax, context, cancellationToken)
-            || field.ContainingType is not { } owner
-            || (!field.IsStatic && StateIndex.GetOrCreate(context).GetSingletonTypes(owner, cancellationToken).Count == 0)
-            || Array.IndexOf(context.Options.IgnoredStateTypes.ToArray(), owner.Name) >= 0
+            operation is not IInvocationOperation { TargetMethod.ContainingType.Name: "Interlocked" } call
+            || call.Arguments is not [{ Value: IFieldReferenceOperation { Field: var field } }]
+        )
+        {
+            return null;
+        }
+
+        if (!MayApplyToNode(operation.Syntax, context, cancellationToken) || field.ContainingType is not { } owner)
+        {
+            return null;
+        }
+
+        var isLongLived = field.IsStatic || StateIndex.GetOrCreate(context).GetSingletonTypes(owner, cancellationToken).Count > 0;
+        if (!isLongLived)
+        {
+            return null;
+        }
+
+        if (
+            context.Options.IgnoredStateTypes.Contains(owner.Name, StringComparer.Ordinal)
             || context.Options.MinReportedStateTier == StateTier.A
-            // An in-memory store gets its own finding. A counter that is assigned elsewhere resumes from that value.
-            || owner.GetMembers().OfType<IFieldSymbol>().Any(f => StateContainer.FromType(f.Type) is not null)
-            || SourceOperations.Get(context).GetAssignedValues(field, cancellationToken).Any()
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+        )
+        {
+            return null;
+        }
+
+        // An in-memory store gets its own finding.
+        if (owner.GetMembers().OfType<IFieldSymbol>().Any(f => StateContainer.FromType(f.Type) is not null))
+        {
+            return null;
+        }
+
+        // A counter that is assigned elsewhere resumes from that value.
+        if (SourceOperations.Get(context).GetAssignedValues(field, cancellationToken).Any())
+        {
+            return null;
+        }
+
+        if (
+            DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || WriteThroughDetector.ContainsPersistenceCall(operation.GetRootOperation())
         )
         {

@@ -75,27 +75,38 @@ internal sealed class Spof4002() : OperationRule(Rule)
     /// <summary>Reports an insertion into a member that a hosted service drains.</summary>
     private RuleFinding? AnalyzeMemberQueue(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
+        if (WorkChannelAnalysis.GetContainerReference(call.Instance!) is not IMemberReferenceOperation { Member: { } member })
+        {
+            return null;
+        }
+
+        var owner = member.ContainingType;
+        if (!owner.Locations.Any(l => l.IsInSource) || !MayHoldPendingWork(call.Instance!.Type!, owner))
+        {
+            return null;
+        }
+
+        var facts = StateFactExtractor.ExtractFromType(owner, StateIndex.GetOrCreate(context), cancellationToken);
+        if (facts.FirstOrDefault(f => IsFirstInsertion(f, member, call)) is not { } fact)
+        {
+            return null;
+        }
+
         if (
-            WorkChannelAnalysis.GetContainerReference(call.Instance!)
-                is not IMemberReferenceOperation { Member: { ContainingType: var owner } member }
-            || !owner.Locations.Any(l => l.IsInSource)
-            || !MayHoldPendingWork(call.Instance!.Type!, owner)
-            || StateFactExtractor
-                .ExtractFromType(owner, StateIndex.GetOrCreate(context), cancellationToken)
-                .FirstOrDefault(f => IsFirstInsertion(f, member, call))
-                is not { } fact
-            || ContainerOperations.UsesDroppingChannel(owner, cancellationToken)
+            ContainerOperations.UsesDroppingChannel(owner, cancellationToken)
             || WorkChannelAnalysis.IsPersistedBeforeEnqueue(call, context, cancellationToken)
         )
         {
             return null;
         }
 
+        var isCritical =
+            fact.Tier == StateTier.A && IsCriticalDataName(fact.ElementDescription) && IsCriticalDataName(owner.Name);
         return CreateQueuedWorkFinding(
             call,
             owner.Name + "." + member.Name,
             $"queues {fact.ElementDescription} in memory",
-            fact.Tier == StateTier.A && IsCriticalDataName(fact.ElementDescription) && IsCriticalDataName(owner.Name),
+            isCritical,
             [fact.Location, fact.RemovalLocation]
         );
     }

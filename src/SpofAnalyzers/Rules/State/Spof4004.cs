@@ -199,23 +199,43 @@ internal sealed class Spof4004() : OperationRule(Rule)
             .FirstOrDefault()
             ?.Syntax == call.Syntax;
 
-    private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken) =>
-        HasKeyRepository(context, cancellationToken)
-        || CallSearch.ContainsAnyIdentifier(
-            context,
-            cancellationToken,
-            "PersistKeysToFileSystem",
-            "UseEphemeralDataProtectionProvider"
+    private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken)
+    {
+        if (HasKeyRepository(context, cancellationToken))
+        {
+            return true;
+        }
+
+        if (
+            CallSearch.ContainsAnyIdentifier(
+                context,
+                cancellationToken,
+                "PersistKeysToFileSystem",
+                "UseEphemeralDataProtectionProvider"
+            )
         )
-        || CallSearch.ContainsWord("ReadOnlyDataProtectionKeyDirectory", context, cancellationToken)
-        || context.Configuration.HasKey(k => k.EndsWith("ReadOnlyDataProtectionKeyDirectory", StringComparison.OrdinalIgnoreCase))
-        || HostSetupMethods
+        {
+            return true;
+        }
+
+        var hasReadOnlyKeyDirectory =
+            CallSearch.ContainsWord("ReadOnlyDataProtectionKeyDirectory", context, cancellationToken)
+            || context.Configuration.HasKey(k =>
+                k.EndsWith("ReadOnlyDataProtectionKeyDirectory", StringComparison.OrdinalIgnoreCase)
+            );
+        if (hasReadOnlyKeyDirectory)
+        {
+            return true;
+        }
+
+        return HostSetupMethods
             .Get(context)
             .MayConfigureElsewhere(
                 ["DataProtection"],
                 ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"],
                 cancellationToken
             );
+    }
 
     /// <summary>Returns true if the code persists the keys somewhere, possibly in another branch.</summary>
     private static bool HasPersistentKeyStorage(FactContext context, CancellationToken cancellationToken) =>

@@ -66,50 +66,74 @@ internal sealed class Spof4005() : OperationRule(Rule)
         return isHub ? finding.WithMultiReplicaImpact("clients miss messages") : finding.WithInfoSeverity();
     }
 
-    private static bool HasBackplane(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.ContainsAnyIdentifier(
+    private static bool HasBackplane(FactContext context, CancellationToken cancellationToken)
+    {
+        var mentionsBackplane = CallSearch.ContainsAnyIdentifier(
             context,
             cancellationToken,
             "AddStackExchangeRedis",
             "AddAzureSignalR",
             "AddNamedAzureSignalR",
             "HubLifetimeManager"
-        )
-        || HostSetupMethods
-            .Get(context)
-            .GetMethods(cancellationToken)
-            .Any(m =>
-                ((m.GetReceiverParameter() ?? m.Parameters.FirstOrDefault())?.Type.Name ?? m.ContainingType.Name)
-                    is "ISignalRServerBuilder"
-                        or "ISignalRBuilder"
-                && !NonBackplaneMethodNames.Contains(m.Name)
-            )
-        || HostSetupMethods
-            .Get(context)
-            .MayConfigureElsewhere(
-                ["SignalR.StackExchangeRedis", "Azure.SignalR", "SignalR.Redis", "SignalR.Orleans", "SignalR.SqlServer"],
-                ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"],
-                cancellationToken
-            )
-        || context.Compilation.SyntaxTrees.Any(t => HasUnresolvedBuilderExtension(t, context, cancellationToken));
+        );
+        if (mentionsBackplane)
+        {
+            return true;
+        }
+
+        var setupMethods = HostSetupMethods.Get(context);
+        if (setupMethods.GetMethods(cancellationToken).Any(MayAddBackplane))
+        {
+            return true;
+        }
+
+        var mayBeConfiguredElsewhere = setupMethods.MayConfigureElsewhere(
+            ["SignalR.StackExchangeRedis", "Azure.SignalR", "SignalR.Redis", "SignalR.Orleans", "SignalR.SqlServer"],
+            ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"],
+            cancellationToken
+        );
+        return mayBeConfiguredElsewhere
+            || context.Compilation.SyntaxTrees.Any(t => HasUnresolvedBuilderExtension(t, context, cancellationToken));
+    }
+
+    private static bool MayAddBackplane(IMethodSymbol method)
+    {
+        var receiver = method.GetReceiverParameter() ?? method.Parameters.FirstOrDefault();
+        var receiverTypeName = receiver?.Type.Name ?? method.ContainingType.Name;
+        return receiverTypeName is "ISignalRServerBuilder" or "ISignalRBuilder" && !NonBackplaneMethodNames.Contains(method.Name);
+    }
 
     /// <summary>Returns true if the file calls an unresolved method on the SignalR builder, such as an older backplane.</summary>
     private static bool HasUnresolvedBuilderExtension(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        return (
-                names.GetCalls("AddSignalR").Count > 0
-                || FileWordFilter.Get(tree, cancellationToken).MayMention("ISignalRServerBuilder")
-            )
-            && names
-                .CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal) && !NonBackplaneMethodNames.Contains(n))
-                .SelectMany(names.GetCalls)
-                .Any(c =>
-                    UnboundNameMatcher.GetReceiverExpression(c) is { } receiver
-                    && context.GetSemanticModel(tree).GetTypeInfo(receiver, cancellationToken).Type?.Name
-                        == "ISignalRServerBuilder"
-                    && UnboundCalls.IsUnbound(c, context.GetSemanticModel(tree), cancellationToken)
-                );
+        var mayUseBuilder =
+            names.GetCalls("AddSignalR").Count > 0
+            || FileWordFilter.Get(tree, cancellationToken).MayMention("ISignalRServerBuilder");
+        if (!mayUseBuilder)
+        {
+            return false;
+        }
+
+        var candidateNames = names.CallNames.Where(n =>
+            n.StartsWith("Add", StringComparison.Ordinal) && !NonBackplaneMethodNames.Contains(n)
+        );
+        foreach (var call in candidateNames.SelectMany(names.GetCalls))
+        {
+            if (UnboundNameMatcher.GetReceiverExpression(call) is not { } receiver)
+            {
+                continue;
+            }
+
+            var model = context.GetSemanticModel(tree);
+            var receiverType = model.GetTypeInfo(receiver, cancellationToken).Type;
+            if (receiverType?.Name == "ISignalRServerBuilder" && UnboundCalls.IsUnbound(call, model, cancellationToken))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>

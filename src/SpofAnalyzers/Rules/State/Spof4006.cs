@@ -38,43 +38,54 @@ internal sealed class Spof4006() : OperationRule(Rule)
                 context,
                 cancellationToken
             ),
-            IInvocationOperation { TargetMethod: { Name: "AddQuartz", ContainingType: var type } } call
-                when type.IsInNamespace("Quartz") || IsDeclaredInQuartzAssembly(call) => AnalyzeQuartzDefaultStore(
-                call,
-                context,
-                cancellationToken
-            ),
-            IInvocationOperation { TargetMethod: { Name: "UseInMemoryStore", ContainingType: var type } } call
-                when type.IsInNamespace("Quartz") => AnalyzeQuartzInMemoryStore(call, context, cancellationToken),
-            IInvocationOperation
-            {
-                TargetMethod: { Name: "UseInMemoryStorage" or "UseMemoryStorage", ContainingType: var type }
-            } call when type.IsInNamespace("Hangfire") => AnalyzeHangfireMemoryStorage(
-                call,
-                call.TargetMethod.Name,
-                context,
-                cancellationToken
-            ),
-            IInvocationOperation { TargetMethod: { Name: "UseScheduler", ContainingType: var type } } call
-                when type.IsInNamespace("Coravel") && !HasOnlyCacheRefreshJobs(context, cancellationToken) =>
-                CreateSchedulerFinding(
-                    call,
-                    CoravelFixText,
-                    "Coravel",
-                    "UseScheduler",
-                    "Runs are missed during downtime, and every replica runs every schedule. Take a lock in a shared store"
-                ) with
-                {
-                    Severity = DiagnosticSeverity.Info,
-                },
+            IInvocationOperation call => AnalyzeSchedulerCall(call, context, cancellationToken),
             _ => null,
         };
-        return
-            finding is null
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax)
-            ? null
-            : finding;
+        if (finding is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
+        {
+            return null;
+        }
+
+        return RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax) ? null : finding;
+    }
+
+    private RuleFinding? AnalyzeSchedulerCall(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var type = call.TargetMethod.ContainingType;
+        switch (call.TargetMethod.Name)
+        {
+            case "AddQuartz" when type.IsInNamespace("Quartz") || IsDeclaredInQuartzAssembly(call):
+                return AnalyzeQuartzDefaultStore(call, context, cancellationToken);
+            case "UseInMemoryStore" when type.IsInNamespace("Quartz"):
+                return AnalyzeQuartzInMemoryStore(call, context, cancellationToken);
+            case "UseInMemoryStorage" or "UseMemoryStorage" when type.IsInNamespace("Hangfire"):
+                return AnalyzeHangfireMemoryStorage(call, call.TargetMethod.Name, context, cancellationToken);
+            case "UseScheduler" when type.IsInNamespace("Coravel"):
+                return AnalyzeCoravelScheduler(call, context, cancellationToken);
+            default:
+                return null;
+        }
+    }
+
+    private RuleFinding? AnalyzeCoravelScheduler(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (HasOnlyCacheRefreshJobs(context, cancellationToken))
+        {
+            return null;
+        }
+
+        var finding = CreateSchedulerFinding(
+            call,
+            CoravelFixText,
+            "Coravel",
+            "UseScheduler",
+            "Runs are missed during downtime, and every replica runs every schedule. Take a lock in a shared store"
+        );
+        return finding with { Severity = DiagnosticSeverity.Info };
     }
 
     /// <summary>Reports in-memory Hangfire storage, unless a condition chooses between it and another storage.</summary>
@@ -144,9 +155,31 @@ internal sealed class Spof4006() : OperationRule(Rule)
         IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        call.Arguments.FindArgument("properties") is not null
-        || CallSearch.ContainsAnyIdentifier(
+    )
+    {
+        if (call.Arguments.FindArgument("properties") is not null || MaySelectQuartzJobStore(context, cancellationToken))
+        {
+            return null;
+        }
+
+        if (HasOnlyCacheRefreshJobs(context, cancellationToken))
+        {
+            return null;
+        }
+
+        var finding = CreateSchedulerFinding(
+            call,
+            QuartzFixText,
+            "Quartz",
+            "AddQuartz",
+            "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
+        );
+        return finding with { Severity = DiagnosticSeverity.Info };
+    }
+
+    private static bool MaySelectQuartzJobStore(FactContext context, CancellationToken cancellationToken)
+    {
+        var usesJobStoreApi = CallSearch.ContainsAnyIdentifier(
             context,
             cancellationToken,
             "UsePersistentStore",
@@ -154,24 +187,21 @@ internal sealed class Spof4006() : OperationRule(Rule)
             "SetProperty",
             "JobStoreTX",
             "JobStoreType"
-        )
-        || CallSearch.ContainsWord("jobStore", context, cancellationToken)
-        || context.Configuration.HasKey(k => k.IndexOf("jobStore", StringComparison.OrdinalIgnoreCase) >= 0)
-        || HostSetupMethods
+        );
+        if (usesJobStoreApi || CallSearch.ContainsWord("jobStore", context, cancellationToken))
+        {
+            return true;
+        }
+
+        if (context.Configuration.HasKey(k => k.IndexOf("jobStore", StringComparison.OrdinalIgnoreCase) >= 0))
+        {
+            return true;
+        }
+
+        return HostSetupMethods
             .Get(context)
-            .MayConfigureElsewhere(["Quartz"], ["UsePersistentStore", "QuartzOptions"], cancellationToken)
-        || HasOnlyCacheRefreshJobs(context, cancellationToken)
-            ? null
-            : CreateSchedulerFinding(
-                call,
-                QuartzFixText,
-                "Quartz",
-                "AddQuartz",
-                "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
-            ) with
-            {
-                Severity = DiagnosticSeverity.Info,
-            };
+            .MayConfigureElsewhere(["Quartz"], ["UsePersistentStore", "QuartzOptions"], cancellationToken);
+    }
 
     private RuleFinding CreateSchedulerFinding(
         IOperation operation,

@@ -35,34 +35,64 @@ internal sealed class Spof4007() : OperationRule(Rule)
 
     private RuleFinding? AnalyzeOrleansCall(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            OrleansDevelopmentProviders.FindByMethodName(call.TargetMethod.Name) is not { } provider
-            || (call.TargetMethod.Name == "UseStaticClustering" && !HasSingleEndpointArgument(call))
-            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
-            || RegistrationConditions.IsGuardedByInMemoryOption(call.Syntax)
-        )
+        if (OrleansDevelopmentProviders.FindByMethodName(call.TargetMethod.Name) is not { } provider)
         {
             return null;
         }
 
-        // The last registration wins, so any other provider may replace this one. Grain storage and stream providers coexist
-        // under different names.
-        var isReplaced = provider.IsRegisteredByName
-            ? (
-                RegistrationConditions.IsConditional(call.Syntax)
-                && CallSearch.HasCallWithName(provider.IsProductionMethodName, context, cancellationToken)
-            ) || OrleansDevelopmentProviders.MayBeReplacedByProductionProvider(call, provider, context, cancellationToken)
-            : CallSearch.HasCallWithName(provider.IsProductionMethodName, context, cancellationToken);
-        return isReplaced ? null : CreateProviderFinding(call, provider);
+        if (call.TargetMethod.Name == "UseStaticClustering" && !HasSingleEndpointArgument(call))
+        {
+            return null;
+        }
+
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(call) || RegistrationConditions.IsGuardedByInMemoryOption(call.Syntax))
+        {
+            return null;
+        }
+
+        return MayBeReplaced(call, provider, context, cancellationToken) ? null : CreateProviderFinding(call, provider);
+    }
+
+    private static bool MayBeReplaced(
+        IInvocationOperation call,
+        OrleansDevelopmentProvider provider,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        // The last registration wins, so any other provider may replace this one.
+        if (!provider.IsRegisteredByName)
+        {
+            return CallSearch.HasCallWithName(provider.IsProductionMethodName, context, cancellationToken);
+        }
+
+        // Grain storage and stream providers coexist under different names.
+        if (
+            RegistrationConditions.IsConditional(call.Syntax)
+            && CallSearch.HasCallWithName(provider.IsProductionMethodName, context, cancellationToken)
+        )
+        {
+            return true;
+        }
+
+        return OrleansDevelopmentProviders.MayBeReplacedByProductionProvider(call, provider, context, cancellationToken);
     }
 
     /// <summary>Reports unconditional calls only. In an AppHost, a condition separates local runs from publishing.</summary>
-    private RuleFinding? AnalyzeAspireCall(IInvocationOperation call) =>
-        OrleansDevelopmentProviders.FindByMethodName(call.TargetMethod.Name) is { } provider
-        && !RegistrationConditions.IsConditional(call.Syntax)
-        && !DevelopmentOnlyCode.IsDevelopmentOnly(call)
-            ? CreateProviderFinding(call, provider)
-            : null;
+    private RuleFinding? AnalyzeAspireCall(IInvocationOperation call)
+    {
+        if (OrleansDevelopmentProviders.FindByMethodName(call.TargetMethod.Name) is not { } provider)
+        {
+            return null;
+        }
+
+        if (RegistrationConditions.IsConditional(call.Syntax) || DevelopmentOnlyCode.IsDevelopmentOnly(call))
+        {
+            return null;
+        }
+
+        return CreateProviderFinding(call, provider);
+    }
 
     /// <summary>Reports an Akka.NET seed node list that has one entry.</summary>
     private RuleFinding? AnalyzeAkkaSeedNodes(
@@ -72,12 +102,22 @@ internal sealed class Spof4007() : OperationRule(Rule)
     )
     {
         if (
-            assignment is not { Target: IPropertyReferenceOperation { Property.ContainingType: { Name: "ClusterOptions" } type } }
+            assignment.Target is not IPropertyReferenceOperation { Property.ContainingType: { Name: "ClusterOptions" } type }
             || !type.IsInNamespace("Akka")
-            || !IsSingleElementCollection(assignment.Value.UnwrapConversionsAndAwaits())
-            || DevelopmentOnlyCode.IsDevelopmentOnly(assignment)
-            || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "WithClusterBootstrap", "WithAkkaManagement")
         )
+        {
+            return null;
+        }
+
+        if (
+            !IsSingleElementCollection(assignment.Value.UnwrapConversionsAndAwaits())
+            || DevelopmentOnlyCode.IsDevelopmentOnly(assignment)
+        )
+        {
+            return null;
+        }
+
+        if (CallSearch.ContainsAnyIdentifier(context, cancellationToken, "WithClusterBootstrap", "WithAkkaManagement"))
         {
             return null;
         }
@@ -90,17 +130,16 @@ internal sealed class Spof4007() : OperationRule(Rule)
         );
     }
 
-    private RuleFinding CreateProviderFinding(IInvocationOperation call, OrleansDevelopmentProvider provider) =>
-        CreateFinding(call.GetNameLocation(), provider.FixText, call.TargetMethod.Name, provider.ConsequenceText) with
+    private RuleFinding CreateProviderFinding(IInvocationOperation call, OrleansDevelopmentProvider provider)
+    {
+        var providerName = provider.IsRegisteredByName ? OrleansDevelopmentProviders.GetProviderName(call) : null;
+        var isCache = providerName is not null && providerName.IndexOf("cache", StringComparison.OrdinalIgnoreCase) >= 0;
+        return CreateFinding(call.GetNameLocation(), provider.FixText, call.TargetMethod.Name, provider.ConsequenceText) with
         {
-            Severity =
-                provider.IsRegisteredByName
-                && OrleansDevelopmentProviders.GetProviderName(call) is { } name
-                && name.IndexOf("cache", StringComparison.OrdinalIgnoreCase) >= 0
-                    ? DiagnosticSeverity.Info
-                    : DiagnosticSeverity.Warning,
+            Severity = isCache ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "cluster"),
         };
+    }
 
     private static bool HasSingleEndpointArgument(IInvocationOperation call) =>
         call.Arguments.Any(a =>

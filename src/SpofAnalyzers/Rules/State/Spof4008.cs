@@ -75,17 +75,8 @@ internal sealed class Spof4008() : OperationRule(Rule)
                     cancellationToken
                 );
 
-            // The provider is only a default, so it has no effect if a saga has its own repository or if there is no saga.
             case "SetInMemorySagaRepositoryProvider" when type.IsInNamespace("MassTransit"):
-                return
-                    CallSearch.HasCallWithName(IsPersistentSagaRepositoryMethodName, context, cancellationToken)
-                    || !CallSearch.HasCallWithName(
-                        n => n.StartsWith("AddSaga", StringComparison.Ordinal),
-                        context,
-                        cancellationToken
-                    )
-                    ? null
-                    : AnalyzeLibraryStore(call, method.Name, "saga state", null, context, cancellationToken);
+                return AnalyzeDefaultSagaRepository(call, method.Name, context, cancellationToken);
             case "AddInMemoryInboxOutbox" when type.IsInNamespace("MassTransit"):
                 return AnalyzeLibraryStore(
                     call,
@@ -124,6 +115,32 @@ internal sealed class Spof4008() : OperationRule(Rule)
         }
     }
 
+    private RuleFinding? AnalyzeDefaultSagaRepository(
+        IInvocationOperation call,
+        string apiName,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        // The provider is only a default, so it has no effect if a saga has its own repository or if there is no saga.
+        if (CallSearch.HasCallWithName(IsPersistentSagaRepositoryMethodName, context, cancellationToken))
+        {
+            return null;
+        }
+
+        var hasSaga = CallSearch.HasCallWithName(
+            n => n.StartsWith("AddSaga", StringComparison.Ordinal),
+            context,
+            cancellationToken
+        );
+        if (!hasSaga)
+        {
+            return null;
+        }
+
+        return AnalyzeLibraryStore(call, apiName, "saga state", isAlternativeMethodName: null, context, cancellationToken);
+    }
+
     /// <summary>Reports the in-memory store of a messaging library, unless it is meant for development or is optional.</summary>
     /// <param name="operation">The call or object creation that selects the in-memory store.</param>
     /// <param name="apiName">The name of the API, for the message.</param>
@@ -138,17 +155,26 @@ internal sealed class Spof4008() : OperationRule(Rule)
         Func<string, bool>? isAlternativeMethodName,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-        || RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax)
-        || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddMassTransitTestHarness")
-        || (
+    )
+    {
+        if (
+            DevelopmentOnlyCode.IsDevelopmentOnly(operation) || RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax)
+        )
+        {
+            return null;
+        }
+
+        if (CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddMassTransitTestHarness"))
+        {
+            return null;
+        }
+
+        var hasPersistentAlternative =
             isAlternativeMethodName is not null
             && RegistrationConditions.IsConditional(operation.Syntax)
-            && CountAlternativeCalls(isAlternativeMethodName, operation, context, cancellationToken) > 0
-        )
-            ? null
-            : CreateStoreFinding(operation, apiName, contents);
+            && CountAlternativeCalls(isAlternativeMethodName, operation, context, cancellationToken) > 0;
+        return hasPersistentAlternative ? null : CreateStoreFinding(operation, apiName, contents);
+    }
 
     private RuleFinding CreateStoreFinding(IOperation operation, string apiName, string contents) =>
         CreateFinding(operation.GetNameLocation(), FixText, apiName, contents).WithProperty("dependencyKind", "inProcessState");
@@ -218,14 +244,21 @@ internal sealed class Spof4008() : OperationRule(Rule)
     private static bool ExtendsCapOptions(IMethodSymbol method) =>
         (method.ReducedFrom ?? method).Parameters.FirstOrDefault()?.Type.Name == "CapOptions";
 
-    private static bool IsPersistentSagaRepositoryMethodName(string name) =>
-        name.IndexOf("InMemory", StringComparison.Ordinal) < 0
-        && !name.StartsWith("Get", StringComparison.Ordinal)
-        && !name.StartsWith("Add", StringComparison.Ordinal)
-        && (
-            name.EndsWith("Repository", StringComparison.Ordinal)
-            || name.EndsWith("SagaRepositoryProvider", StringComparison.Ordinal)
-        );
+    private static bool IsPersistentSagaRepositoryMethodName(string name)
+    {
+        if (name.IndexOf("InMemory", StringComparison.Ordinal) >= 0)
+        {
+            return false;
+        }
+
+        if (name.StartsWith("Get", StringComparison.Ordinal) || name.StartsWith("Add", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        return name.EndsWith("Repository", StringComparison.Ordinal)
+            || name.EndsWith("SagaRepositoryProvider", StringComparison.Ordinal);
+    }
 
     private static bool IsPersistentOutboxMethodName(string name) =>
         name.EndsWith("Outbox", StringComparison.Ordinal) && name.IndexOf("InMemory", StringComparison.Ordinal) < 0;

@@ -97,35 +97,47 @@ internal sealed class Spof4009() : TypeRule(Rule)
         var search = Callees.Get(context).Search(declaredBodies, Callees.GetCalls, cancellationToken);
         var reachableBodies = search.GetNodes().ToArray();
         var calls = reachableBodies.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().ToArray();
-        if (
-            (Array.Find(calls, SendsMessage) ?? Array.Find(calls, WritesToSharedStore)) is not { } write
-            || search.IsCutShort
-            || reachableBodies.Any(b => MentionsLockOrLease(b.Syntax))
-            || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(r.GetSyntax(cancellationToken)))
-        )
+        var write = Array.Find(calls, SendsMessage) ?? Array.Find(calls, WritesToSharedStore);
+        if (write is null || search.IsCutShort)
         {
             return null;
         }
 
-        var finding = CreateFinding(
-                type.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None,
-                FixText,
-                type.Name,
-                write.TargetMethod.Name,
-                SendsMessage(write) ? "sends messages" : "writes to a shared store"
-            )
+        var mayTakeLock =
+            reachableBodies.Any(b => MentionsLockOrLease(b.Syntax))
+            || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(r.GetSyntax(cancellationToken)));
+        if (mayTakeLock)
+        {
+            return null;
+        }
+
+        var location = type.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None;
+        var effect = SendsMessage(write) ? "sends messages" : "writes to a shared store";
+        var finding = CreateFinding(location, FixText, type.Name, write.TargetMethod.Name, effect)
             .WithAdditionalLocations(write.GetNameLocation())
             .WithProperty("dependencyKind", "lock");
-
-        // Repeating a cleanup or a refresh is harmless, and instances that consume a queue share its work.
-        var duplicatesWork =
-            Array.Exists(calls, c =>
-                SendsMessage(c) || (WritesToSharedStore(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, InsertVerbs))
-            )
-            && !Array.Exists(calls, c => MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, ConsumeVerbs))
-            && !NameTokenizer.SplitIntoWords(type.Name).Any(PerInstanceJobWords.Contains);
-        return duplicatesWork ? finding.WithMultiReplicaImpact("each runs the job") : finding;
+        return DuplicatesWork(type, calls) ? finding.WithMultiReplicaImpact("each runs the job") : finding;
     }
+
+    private static bool DuplicatesWork(INamedTypeSymbol job, IInvocationOperation[] calls)
+    {
+        // Repeating a cleanup or a refresh is harmless.
+        if (!Array.Exists(calls, c => SendsMessage(c) || InsertsIntoSharedStore(c)))
+        {
+            return false;
+        }
+
+        // Instances that consume a queue share its work.
+        if (Array.Exists(calls, c => MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, ConsumeVerbs)))
+        {
+            return false;
+        }
+
+        return !NameTokenizer.SplitIntoWords(job.Name).Any(PerInstanceJobWords.Contains);
+    }
+
+    private static bool InsertsIntoSharedStore(IInvocationOperation call) =>
+        WritesToSharedStore(call) && MethodNameVerbs.StartsWithWord(call.TargetMethod.Name, InsertVerbs);
 
     private static bool SendsMessage(IInvocationOperation call) =>
         call.GetReceiver()?.UnwrapConversions().Type?.Name switch
@@ -141,22 +153,25 @@ internal sealed class Spof4009() : TypeRule(Rule)
     /// comes from a library that is not available.
     /// </summary>
     private static bool RunsPeriodically(SyntaxNode type) =>
-        type.DescendantNodes()
-            .Any(n =>
-                (
-                    n is BaseObjectCreationExpressionSyntax creation
-                    && SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
-                    && SyntaxNameIndex.GetSimpleName(createdType) == "Timer"
-                )
-                || (
-                    n is InvocationExpressionSyntax call
-                    && (
-                        SyntaxNameIndex.GetSimpleName(call) == "WaitForNextTickAsync"
-                        || call.Expression.ToString().EndsWith("Task.Delay", StringComparison.Ordinal)
-                    )
-                    && call.Ancestors().Any(a => a is WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax)
-                )
-            );
+        type.DescendantNodes().Any(node => IsTimerCreation(node) || IsDelayInLoop(node));
+
+    private static bool IsTimerCreation(SyntaxNode node) =>
+        node is BaseObjectCreationExpressionSyntax creation
+        && SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
+        && SyntaxNameIndex.GetSimpleName(createdType) == "Timer";
+
+    private static bool IsDelayInLoop(SyntaxNode node)
+    {
+        if (node is not InvocationExpressionSyntax call)
+        {
+            return false;
+        }
+
+        var isDelay =
+            SyntaxNameIndex.GetSimpleName(call) == "WaitForNextTickAsync"
+            || call.Expression.ToString().EndsWith("Task.Delay", StringComparison.Ordinal);
+        return isDelay && call.Ancestors().Any(a => a is WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax);
+    }
 
     /// <summary>Returns true if the call writes to a store that replicas share. Local files do not count.</summary>
     private static bool WritesToSharedStore(IInvocationOperation call) =>

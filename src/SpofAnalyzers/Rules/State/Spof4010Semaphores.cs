@@ -57,16 +57,40 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
         if (
             operation is not IInvocationOperation { Instance: IFieldReferenceOperation { Field: var semaphore } } wait
             || !context.IsType(wait.TargetMethod.ContainingType, "System.Threading.SemaphoreSlim")
-            || IsInitializationName(semaphore.Name)
-            || IsInitializationName(semaphore.ContainingType.Name)
-            || !IsProcessWideMutex(semaphore, context, cancellationToken)
-            || operation.GetEnclosingSymbol() is not { } method
-            || IsInitializationName(method.Name)
-            || FindSaveAfterQuery(wait, context, cancellationToken) is not { } saveCall
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup
-            || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSqlite")
         )
+        {
+            return null;
+        }
+
+        if (IsInitializationName(semaphore.Name) || IsInitializationName(semaphore.ContainingType.Name))
+        {
+            return null;
+        }
+
+        if (!IsProcessWideMutex(semaphore, context, cancellationToken))
+        {
+            return null;
+        }
+
+        if (operation.GetEnclosingSymbol() is not { } method || IsInitializationName(method.Name))
+        {
+            return null;
+        }
+
+        if (FindSaveAfterQuery(wait, context, cancellationToken) is not { } saveCall)
+        {
+            return null;
+        }
+
+        if (
+            DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup
+        )
+        {
+            return null;
+        }
+
+        if (CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSqlite"))
         {
             return null;
         }
@@ -81,17 +105,28 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
     }
 
     /// <summary>Returns true if the semaphore is shared by the whole process and has an initial count of one.</summary>
-    private static bool IsProcessWideMutex(IFieldSymbol semaphore, FactContext context, CancellationToken cancellationToken) =>
-        SourceOperations.Get(context).GetInitializer(semaphore, cancellationToken)?.UnwrapConversionsAndAwaits()
-            is IObjectCreationOperation creation
-        && creation.Arguments.FindArgument("initialCount") is { ConstantValue: { HasValue: true, Value: 1 } }
-        && (
-            semaphore.IsStatic
-            || (
-                !CodePhase.IsHostedService(semaphore.ContainingType)
-                && StateIndex.GetOrCreate(context).GetSingletonTypes(semaphore.ContainingType, cancellationToken).Count > 0
-            )
-        );
+    private static bool IsProcessWideMutex(IFieldSymbol semaphore, FactContext context, CancellationToken cancellationToken)
+    {
+        var initializer = SourceOperations.Get(context).GetInitializer(semaphore, cancellationToken);
+        if (initializer?.UnwrapConversionsAndAwaits() is not IObjectCreationOperation creation)
+        {
+            return false;
+        }
+
+        if (creation.Arguments.FindArgument("initialCount") is not { ConstantValue: { HasValue: true, Value: 1 } })
+        {
+            return false;
+        }
+
+        if (semaphore.IsStatic)
+        {
+            return true;
+        }
+
+        var owner = semaphore.ContainingType;
+        return !CodePhase.IsHostedService(owner)
+            && StateIndex.GetOrCreate(context).GetSingletonTypes(owner, cancellationToken).Count > 0;
+    }
 
     /// <summary>Returns a <c>SaveChanges</c> call that follows the wait and a query, in this method or its callees.</summary>
     private static IInvocationOperation? FindSaveAfterQuery(

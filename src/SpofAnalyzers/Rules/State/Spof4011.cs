@@ -70,22 +70,28 @@ internal sealed class Spof4011() : OperationRule(Rule)
                 "File." + call.TargetMethod.Name,
                 call.Arguments.FindArgument("destFileName") ?? call.Arguments.FindArgument("path")
             ),
-            IObjectCreationOperation creation
-                when context.IsType(creation.Type, "System.IO.StreamWriter")
-                    || (context.IsType(creation.Type, "System.IO.FileStream") && IsOpenedForWriting(creation)) => (
+            IObjectCreationOperation creation when CreatesWritableStream(creation, context) => (
                 creation.Type!.Name,
                 creation.Arguments.FindArgument("path")
             ),
             _ => default,
         };
-        if (
-            path is null
-            || ApplicationFolderPaths.DescribeApplicationRoot(path, context, cancellationToken) is not { } root
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || IsScratchFile(operation, path, context)
-            || CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup
-            || !CallSearch.ContainsAnyIdentifier(context, cancellationToken, FileUsageIndicatorNames)
-        )
+        if (path is null || ApplicationFolderPaths.DescribeApplicationRoot(path, context, cancellationToken) is not { } root)
+        {
+            return null;
+        }
+
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(operation) || IsScratchFile(operation, path, context))
+        {
+            return null;
+        }
+
+        if (CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup)
+        {
+            return null;
+        }
+
+        if (!CallSearch.ContainsAnyIdentifier(context, cancellationToken, FileUsageIndicatorNames))
         {
             return null;
         }
@@ -98,20 +104,36 @@ internal sealed class Spof4011() : OperationRule(Rule)
             );
     }
 
+    private static bool CreatesWritableStream(IObjectCreationOperation creation, FactContext context) =>
+        context.IsType(creation.Type, "System.IO.StreamWriter")
+        || (context.IsType(creation.Type, "System.IO.FileStream") && IsOpenedForWriting(creation));
+
     /// <summary>Returns true if the file is deleted on close, or later in the same function.</summary>
-    private static bool IsScratchFile(IOperation write, IOperation path, FactContext context) =>
-        write.Descendants().Any(option => option is IFieldReferenceOperation { Field.Name: nameof(FileOptions.DeleteOnClose) })
-        || (
-            path.UnwrapConversionsAndAwaits() is ILocalReferenceOperation { Local: var local }
-            && ValueFlow
-                .FindReads(local, write)
-                .Any(read =>
-                    read.Syntax.SpanStart > write.Syntax.Span.End
-                    && read.Parent?.Parent is IInvocationOperation { TargetMethod: { Name: nameof(File.Delete) } delete }
-                    && context.IsType(delete.ContainingType, "System.IO.File")
-                    && !read.GetAncestors().Any(block => block is ICatchClauseOperation)
-                )
+    private static bool IsScratchFile(IOperation write, IOperation path, FactContext context)
+    {
+        if (
+            write
+                .Descendants()
+                .Any(option => option is IFieldReferenceOperation { Field.Name: nameof(FileOptions.DeleteOnClose) })
+        )
+        {
+            return true;
+        }
+
+        if (path.UnwrapConversionsAndAwaits() is not ILocalReferenceOperation { Local: var local })
+        {
+            return false;
+        }
+
+        var laterReads = ValueFlow.FindReads(local, write).Where(read => read.Syntax.SpanStart > write.Syntax.Span.End);
+        return laterReads.Any(read =>
+            IsPassedToFileDelete(read, context) && !read.GetAncestors().OfType<ICatchClauseOperation>().Any()
         );
+    }
+
+    private static bool IsPassedToFileDelete(IOperation path, FactContext context) =>
+        path.Parent?.Parent is IInvocationOperation { TargetMethod: { Name: nameof(File.Delete) } delete }
+        && context.IsType(delete.ContainingType, "System.IO.File");
 
     /// <summary>Returns true if the mode and access of the stream create or modify a file.</summary>
     private static bool IsOpenedForWriting(IObjectCreationOperation stream) =>

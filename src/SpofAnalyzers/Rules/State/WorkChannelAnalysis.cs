@@ -32,36 +32,49 @@ internal static class WorkChannelAnalysis
     )
     {
         var container = GetContainerReference(call.Instance!);
-        if (
-            container is not (IParameterReferenceOperation or IFieldReferenceOperation or IPropertyReferenceOperation)
-            || container.Type
-                is not INamedTypeSymbol { Name: "Channel" or "ChannelWriter", TypeArguments: [INamedTypeSymbol item] }
-            || call.GetEnclosingSymbol()?.ContainingType is not { } type
-            || CodePhase.IsHostedService(type)
-            || StateIndex.GetOrCreate(context).DomainTypes.FindDomainType(item) is not { } domainType
-        )
+        if (container is not (IParameterReferenceOperation or IFieldReferenceOperation or IPropertyReferenceOperation))
+        {
+            return null;
+        }
+
+        if (container.Type is not INamedTypeSymbol { Name: "Channel" or "ChannelWriter", TypeArguments: [INamedTypeSymbol item] })
+        {
+            return null;
+        }
+
+        if (call.GetEnclosingSymbol()?.ContainingType is not { } type || CodePhase.IsHostedService(type))
+        {
+            return null;
+        }
+
+        if (StateIndex.GetOrCreate(context).DomainTypes.FindDomainType(item) is not { } domainType)
         {
             return null;
         }
 
         var creation = ChannelFactoryMethodNames
             .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
-            .FirstOrDefault(c =>
-                c.TargetMethod.TypeArguments is [var createdType]
-                && SymbolEqualityComparer.Default.Equals(createdType, item)
-                && IsRegisteredAsSingleton(c)
-            );
+            .FirstOrDefault(c => CreatesSingletonChannel(c, item));
         var reading = ChannelReadMethodNames
             .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
-            .FirstOrDefault(c =>
-                c.Instance?.Type is INamedTypeSymbol { TypeArguments: [var read] }
-                && SymbolEqualityComparer.Default.Equals(read, item)
-                && CodePhase.IsHostedService(c.GetEnclosingSymbol()?.ContainingType)
-            );
-        return creation is not null && reading is not null && !ContainerOperations.MentionsDropMode(creation.Syntax)
-            ? (domainType, creation, reading)
-            : null;
+            .FirstOrDefault(c => ReadsChannelInHostedService(c, item));
+        if (creation is null || reading is null || ContainerOperations.MentionsDropMode(creation.Syntax))
+        {
+            return null;
+        }
+
+        return (domainType, creation, reading);
     }
+
+    private static bool CreatesSingletonChannel(IInvocationOperation call, INamedTypeSymbol item) =>
+        call.TargetMethod.TypeArguments is [var createdType]
+        && SymbolEqualityComparer.Default.Equals(createdType, item)
+        && IsRegisteredAsSingleton(call);
+
+    private static bool ReadsChannelInHostedService(IInvocationOperation call, INamedTypeSymbol item) =>
+        call.Instance?.Type is INamedTypeSymbol { TypeArguments: [var readType] }
+        && SymbolEqualityComparer.Default.Equals(readType, item)
+        && CodePhase.IsHostedService(call.GetEnclosingSymbol()?.ContainingType);
 
     /// <summary>Returns true if the enclosing function, or every caller of it, writes to a store before the call.</summary>
     public static bool IsPersistedBeforeEnqueue(

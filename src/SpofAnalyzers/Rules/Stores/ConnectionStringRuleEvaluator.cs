@@ -46,28 +46,10 @@ internal static class ConnectionStringRuleEvaluator
         FactContext context
     )
     {
-        var finding = new RuleFinding(
-            rule,
-            "",
-            DiagnosticSeverity.Info,
-            location,
-            ImmutableArray<Location>.Empty,
-            ImmutableArray<string>.Empty,
-            ImmutableDictionary<string, string?>.Empty
-        )
-        {
-            Connection = address.Key is null ? null : (use, address),
-        }
-            .WithProperty("dependencyKind", "database")
-            .WithProperty("configKey", address.Key);
-        if (address.IsEmbedded)
-        {
-            finding = finding.WithProperty("isEmbedded", "true");
-        }
-
+        var finding = CreateBaseFinding(rule, location, use, address);
         var results = ConnectionValues
             .GetKnownConnectionStrings(address, context)
-            .Select(v => (v.Text, v.Source, Verdict: use.Analyze(rule.Id, v.Text, null)))
+            .Select(v => (v.Text, v.Source, Verdict: use.Analyze(rule.Id, v.Text, location: null)))
             .Where(v => v.Verdict is not null)
             .OrderByDescending(v => v.Verdict!.IsWarning)
             .ToArray();
@@ -81,25 +63,50 @@ internal static class ConnectionStringRuleEvaluator
             .Select(v => v.Source)
             .OfType<ConfigurationValue>()
             .ToArray();
-        var result =
-            affectedValues.Length == 0
-                ? worst.Verdict!
-                : use.Analyze(
-                    rule.Id,
-                    worst.Text,
-                    DiagnosticMessageFormatter.ListNames(affectedValues.Select(ConnectionValues.DescribeSource))
-                )!;
-        finding = finding
-            .WithProperty("host", result.Host)
-            .WithAdditionalLocations([.. affectedValues.Select(f => f.Location).DefaultIfEmpty(address.Location)]) with
+        var result = worst.Verdict!;
+        if (affectedValues.Length > 0)
+        {
+            var sourceNames = DiagnosticMessageFormatter.ListNames(affectedValues.Select(ConnectionValues.DescribeSource));
+            result = use.Analyze(rule.Id, worst.Text, sourceNames)!;
+        }
+
+        var valueLocations = affectedValues.Select(v => v.Location).DefaultIfEmpty(address.Location);
+        finding = finding.WithProperty("host", result.Host).WithAdditionalLocations([.. valueLocations]) with
         {
             Fix = result.Fix,
             Severity = result.IsWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             Arguments = result.Arguments.ToImmutableArray(),
         };
-        return
-            result.Edit is var (kind, value) && (affectedValues.Length > 0 || address.Location.SourceTree == location.SourceTree)
-            ? finding.WithProperty(kind, value)
-            : finding;
+        if (result.Edit is not var (kind, value))
+        {
+            return finding;
+        }
+
+        var isEditable = affectedValues.Length > 0 || address.Location.SourceTree == location.SourceTree;
+        return isEditable ? finding.WithProperty(kind, value) : finding;
+    }
+
+    /// <summary>Creates a finding that identifies the connection, but has no message arguments or fix yet.</summary>
+    private static RuleFinding CreateBaseFinding(
+        DiagnosticDescriptor rule,
+        Location location,
+        ConnectionUse use,
+        AddressFact address
+    )
+    {
+        var finding = new RuleFinding(
+            rule,
+            Fix: "",
+            DiagnosticSeverity.Info,
+            location,
+            AdditionalLocations: ImmutableArray<Location>.Empty,
+            Arguments: ImmutableArray<string>.Empty,
+            Properties: ImmutableDictionary<string, string?>.Empty
+        )
+        {
+            Connection = address.Key is null ? null : (use, address),
+        };
+        finding = finding.WithProperty("dependencyKind", "database").WithProperty("configKey", address.Key);
+        return address.IsEmbedded ? finding.WithProperty("isEmbedded", "true") : finding;
     }
 }

@@ -49,23 +49,27 @@ internal static class ExecutionStrategyFinder
     )
     {
         var type = ConnectionNames.FindDbContextType(call, context);
-        return StrategyMethodNames
-            .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
-            .Any(strategy =>
-            {
-                var provider = strategy
-                    .GetAncestors()
-                    .OfType<IInvocationOperation>()
-                    .FirstOrDefault(outer => context.Options.Models.FindConnectionApi(outer.TargetMethod) is not null);
-                if (provider is not null && Spof2003.HasConnectionStringOrDataSource(provider))
-                {
-                    return false;
-                }
+        var strategies = StrategyMethodNames.SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken));
+        return strategies.Any(ConfiguresSameOptions);
 
-                return type is not null && ConnectionNames.FindDbContextType(provider ?? strategy, context) is { } other
-                    ? SymbolEqualityComparer.Default.Equals(type, other)
-                    : strategy.GetRootOperation().Syntax == call.GetRootOperation().Syntax;
-            });
+        bool ConfiguresSameOptions(IInvocationOperation strategy)
+        {
+            var enclosingCalls = strategy.GetAncestors().OfType<IInvocationOperation>();
+            var provider = enclosingCalls.FirstOrDefault(outer =>
+                context.Options.Models.FindConnectionApi(outer.TargetMethod) is not null
+            );
+            if (provider is not null && Spof2003.HasConnectionStringOrDataSource(provider))
+            {
+                return false;
+            }
+
+            if (type is not null && ConnectionNames.FindDbContextType(provider ?? strategy, context) is { } otherType)
+            {
+                return SymbolEqualityComparer.Default.Equals(type, otherType);
+            }
+
+            return strategy.GetRootOperation().Syntax == call.GetRootOperation().Syntax;
+        }
     }
 
     private static bool SetsStrategy(IInvocationOperation call) => StrategyMethodNames.Contains(call.TargetMethod.Name);
@@ -92,15 +96,26 @@ internal static class ExecutionStrategyFinder
     }
 
     /// <summary>Returns true if the call passes the provider options to a method outside EF Core and its providers.</summary>
-    private static bool IsOptionsHelperCall(IInvocationOperation call) =>
-        !SetsStrategy(call)
-        && call.Arguments.Select(a => a.Value)
-            .Prepend(call.GetReceiver())
-            .Any(v => IsProviderOptions(v?.UnwrapConversionsAndAwaits().Type))
-        && call.TargetMethod.ContainingAssembly?.Name is { } assembly
-        && !assembly.StartsWith("Microsoft.EntityFrameworkCore", StringComparison.Ordinal)
-        && !assembly.StartsWith("Npgsql", StringComparison.Ordinal)
-        && !assembly.StartsWith("Pomelo", StringComparison.Ordinal);
+    private static bool IsOptionsHelperCall(IInvocationOperation call)
+    {
+        if (SetsStrategy(call))
+        {
+            return false;
+        }
+
+        var inputs = call.Arguments.Select(a => a.Value).Prepend(call.GetReceiver());
+        if (!inputs.Any(input => IsProviderOptions(input?.UnwrapConversionsAndAwaits().Type)))
+        {
+            return false;
+        }
+
+        return call.TargetMethod.ContainingAssembly?.Name is { } assembly && !IsEntityFrameworkOrProvider(assembly);
+    }
+
+    private static bool IsEntityFrameworkOrProvider(string assemblyName) =>
+        assemblyName.StartsWith("Microsoft.EntityFrameworkCore", StringComparison.Ordinal)
+        || assemblyName.StartsWith("Npgsql", StringComparison.Ordinal)
+        || assemblyName.StartsWith("Pomelo", StringComparison.Ordinal);
 
     private static bool IsProviderOptions(ITypeSymbol? type) =>
         type is { Name: var name }

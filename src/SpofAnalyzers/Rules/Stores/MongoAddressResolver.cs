@@ -19,13 +19,12 @@ internal static class MongoAddressResolver
         }
 
         var settings = ObjectPropertyValues.FromExpression(argument);
-        return
-            settings["Server"] is null
-            && settings["Servers"] is null
-            && settings["ReplicaSetName"] is null
-            && settings["DirectConnection"] is null
-            ? ResolveSettingsOrigin(settings.Origin, context, cancellationToken)
-            : null;
+        var overridesServers =
+            settings["Server"] is not null
+            || settings["Servers"] is not null
+            || settings["ReplicaSetName"] is not null
+            || settings["DirectConnection"] is not null;
+        return overridesServers ? null : ResolveSettingsOrigin(settings.Origin, context, cancellationToken);
     }
 
     /// <summary>Returns the address that a settings object connects to, regardless of its other settings, or null.</summary>

@@ -19,12 +19,20 @@ internal abstract class SingleEndpointRule(DiagnosticDescriptor descriptor) : Op
         ConnectionProvider provider,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        SingleEndpointList.Read(value, provider, context, cancellationToken) is { } endpoint
-        && ConnectionValues.IsClusterMember(endpoint.Host, context)
-        && !ConnectionValues.IsIgnored(endpoint.Key, context)
-            ? endpoint
-            : null;
+    )
+    {
+        if (SingleEndpointList.Read(value, provider, context, cancellationToken) is not { } endpoint)
+        {
+            return null;
+        }
+
+        if (!ConnectionValues.IsClusterMember(endpoint.Host, context) || ConnectionValues.IsIgnored(endpoint.Key, context))
+        {
+            return null;
+        }
+
+        return endpoint;
+    }
 
     /// <summary>
     /// Creates the finding for a client with one endpoint. Returns null without an endpoint or in development code.

@@ -51,30 +51,41 @@ internal sealed class Spof2001() : FactRule(Rule)
     {
         var parsed = EndpointParser.Parse(value);
         var name = ConfigurationKey.GetLeafName(key);
+        if (
+            parsed is not { Form: AddressForm.ConnectionString, Endpoints: [var endpoint] }
+            || !ConnectionValues.IsSingleMachine(endpoint.Host, context)
+        )
+        {
+            return false;
+        }
+
+        var isServerWithDriver =
+            context.Options.ApplicationKind == ApplicationKind.Server
+            && DriverAssemblyNames.Any(context.ReferencedAssemblies.Contains);
+        return isServerWithDriver && context.Compilation.SyntaxTrees.Any(MentionsKey);
+
         bool MentionsKey(SyntaxTree tree) =>
-            FileWordFilter.Get(tree, default).MayMention(name)
+            FileWordFilter.Get(tree, CancellationToken.None).MayMention(name)
             && tree.ToString().IndexOf(name + "\"", StringComparison.OrdinalIgnoreCase) >= 0;
-        return parsed is { Form: AddressForm.ConnectionString, Endpoints: [var endpoint] }
-            && ConnectionValues.IsSingleMachine(endpoint.Host, context)
-            && context.Options.ApplicationKind == ApplicationKind.Server
-            && DriverAssemblyNames.Any(context.ReferencedAssemblies.Contains)
-            && context.Compilation.SyntaxTrees.Any(MentionsKey);
     }
 
     /// <summary>Returns the finding for a connection, or null if it is unknown, has failover or is excluded.</summary>
     private static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)
     {
-        if (
-            context.Options.ApplicationKind != ApplicationKind.Server
-            || fact.IsDevelopmentOnly
-            || fact.IsUsedOnlyWhenUnconfigured
-            || !fact.Server.IsRelational
-            || fact.Options.Any(o =>
-                SingleHostChecks.IsFailoverOption(o)
-                || o is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
-            )
-            || ConnectionValues.IsIgnored(fact.Address.Key, context)
-        )
+        if (context.Options.ApplicationKind != ApplicationKind.Server)
+        {
+            return null;
+        }
+
+        if (fact.IsDevelopmentOnly || fact.IsUsedOnlyWhenUnconfigured || !fact.Server.IsRelational)
+        {
+            return null;
+        }
+
+        var mayFailOver = fact.Options.Any(o =>
+            SingleHostChecks.IsFailoverOption(o) || o is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
+        );
+        if (mayFailOver || ConnectionValues.IsIgnored(fact.Address.Key, context))
         {
             return null;
         }

@@ -57,19 +57,25 @@ internal sealed class Spof2002() : OperationRule(Rule)
             return AnalyzeCosmosClientOptions(cosmos, context);
         }
 
+        if (ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact)
+        {
+            return null;
+        }
+
+        if (MayBuilderOverrideSettings(fact, context, cancellationToken))
+        {
+            return null;
+        }
+
         if (
-            ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
-            || (
-                fact.Address.IsPassedThroughBuilder
-                && !(fact.Server == Server.PostgreSql && AreNpgsqlBuildersWithoutOverrides(context, cancellationToken))
-            )
-            || (
-                fact.Server == Server.Redis
-                && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "ServiceName", "CommandMap")
-            )
-            || HasSettingsOutsideConnectionString(operation)
-            || ConnectionValues.IsIgnored(fact.Address.Key, context)
+            fact.Server == Server.Redis
+            && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "ServiceName", "CommandMap")
         )
+        {
+            return null;
+        }
+
+        if (HasSettingsOutsideConnectionString(operation) || ConnectionValues.IsIgnored(fact.Address.Key, context))
         {
             return null;
         }
@@ -88,6 +94,16 @@ internal sealed class Spof2002() : OperationRule(Rule)
         return ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
             ?.WithProperty("clientName", fact.Name);
+    }
+
+    private static bool MayBuilderOverrideSettings(ConnectionFact fact, FactContext context, CancellationToken cancellationToken)
+    {
+        if (!fact.Address.IsPassedThroughBuilder)
+        {
+            return false;
+        }
+
+        return fact.Server != Server.PostgreSql || !AreNpgsqlBuildersWithoutOverrides(context, cancellationToken);
     }
 
     /// <summary>
@@ -125,14 +141,23 @@ internal sealed class Spof2002() : OperationRule(Rule)
     /// <summary>
     /// Returns true if code also sets the host or the session attributes, so the connection string is incomplete.
     /// </summary>
-    private static bool HasSettingsOutsideConnectionString(IOperation operation) =>
-        operation.FindPropertyAssignments("Host").Any()
-        || operation.FindPropertyAssignments("TargetSessionAttributes").Any()
-        || (
-            operation is IObjectCreationOperation creation
-            && ObjectPropertyValues.FromExpression(creation) is var settings
-            && (settings["Host"] ?? settings["TargetSessionAttributes"] ?? settings["ConnectionString"]) is not null
-        );
+    private static bool HasSettingsOutsideConnectionString(IOperation operation)
+    {
+        if (operation.FindPropertyAssignments("Host").Any() || operation.FindPropertyAssignments("TargetSessionAttributes").Any())
+        {
+            return true;
+        }
+
+        if (operation is not IObjectCreationOperation creation)
+        {
+            return false;
+        }
+
+        var settings = ObjectPropertyValues.FromExpression(creation);
+        return settings["Host"] is not null
+            || settings["TargetSessionAttributes"] is not null
+            || settings["ConnectionString"] is not null;
+    }
 
     /// <summary>
     /// Reports conflicts within the object initializer only, because later assignments may be in separate branches.

@@ -104,15 +104,20 @@ internal sealed class Spof2003() : OperationRule(Rule)
     )
     {
         if (
-            operation.Syntax
-                is not InvocationExpressionSyntax
-                {
-                    ArgumentList.Arguments: [{ Expression: not LambdaExpressionSyntax }, ..]
-                } call
-            || SyntaxNameIndex.GetSimpleName(call) is not { } method
-            || UnboundNameMatcher.CreateIfEnabled(context, cancellationToken) is not { } match
-            || !context.Options.Models.DbContextProviderMethods.Contains(method)
+            operation.Syntax is not InvocationExpressionSyntax call
+            || call.ArgumentList.Arguments is not [{ Expression: not LambdaExpressionSyntax }, ..]
         )
+        {
+            return null;
+        }
+
+        if (SyntaxNameIndex.GetSimpleName(call) is not { } method)
+        {
+            return null;
+        }
+
+        var match = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken);
+        if (match is null || !context.Options.Models.DbContextProviderMethods.Contains(method))
         {
             return null;
         }

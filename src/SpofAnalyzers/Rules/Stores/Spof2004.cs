@@ -25,15 +25,32 @@ internal sealed class Spof2004() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
+        if (operation is not IInvocationOperation call)
+        {
+            return null;
+        }
+
+        var receiver = call.GetReceiver()?.UnwrapConversions();
+        if (receiver is not IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: INamedTypeSymbol type })
+        {
+            return null;
+        }
+
         if (
-            operation is not IInvocationOperation call
-            || call.GetReceiver()?.UnwrapConversions()
-                is not IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: INamedTypeSymbol type }
-            || !context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext")
+            !context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext")
             || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || RetryingDbContexts.GetOrCreate(context, cancellationToken).IsRetryCertain(type) is not { } isCertain
-            || ExecutionStrategyScopes.GetOrCreate(context, cancellationToken).MayContain(operation)
         )
+        {
+            return null;
+        }
+
+        var retryingContexts = RetryingDbContexts.GetOrCreate(context, cancellationToken);
+        if (retryingContexts.IsRetryCertain(type) is not { } isCertain)
+        {
+            return null;
+        }
+
+        if (ExecutionStrategyScopes.GetOrCreate(context, cancellationToken).MayContain(operation))
         {
             return null;
         }
@@ -41,7 +58,7 @@ internal sealed class Spof2004() : OperationRule(Rule)
         return CreateFinding(operation.GetNameLocation(), FixText, type.Name) with
         {
             Severity = isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-            AdditionalLocations = RetryingDbContexts.GetOrCreate(context, cancellationToken).GetRetryLocations(type),
+            AdditionalLocations = retryingContexts.GetRetryLocations(type),
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "database")
                 .Add("clientName", type.Name),

@@ -35,16 +35,19 @@ internal sealed class Spof2005() : OperationRule(Rule)
         }
 
         var contextType = ConnectionNames.FindDbContextType(operation, context);
-        if (
-            DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || SampleProjects.IsSampleProject(context.Compilation)
-            || (address.IsPassedThroughBuilder && SelectsMemoryMode(operation))
-            || HasAlternativeProvider(operation, context.Options.Models, cancellationToken)
-            || (
-                (contextType ?? operation.GetEnclosingSymbol()?.ContainingType) is { } type
-                && LocalDatabaseFileCheck.IsExpendableDataName(type.Name)
-            )
-        )
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(operation) || SampleProjects.IsSampleProject(context.Compilation))
+        {
+            return null;
+        }
+
+        var isInMemory = address.IsPassedThroughBuilder && SelectsMemoryMode(operation);
+        if (isInMemory || HasAlternativeProvider(operation, context.Options.Models, cancellationToken))
+        {
+            return null;
+        }
+
+        var owner = contextType ?? operation.GetEnclosingSymbol()?.ContainingType;
+        if (owner is not null && LocalDatabaseFileCheck.IsExpendableDataName(owner.Name))
         {
             return null;
         }
@@ -119,19 +122,24 @@ internal sealed class Spof2005() : OperationRule(Rule)
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
         var scope = (operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? tree.GetRoot(cancellationToken)).Span;
         var currentName = operation is IInvocationOperation call ? call.TargetMethod.Name : operation.Type?.Name;
-        return models
-                .DbContextProviderMethods.Concat(EmbeddedProviderMethodNames)
-                .Where(p => p != currentName)
-                .Any(p =>
-                    names
-                        .GetCalls(p)
-                        .Any(c => scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span))
-                )
-            || models
-                .DatabaseClientTypes.Concat(EmbeddedClientTypeNames)
-                .Where(c => c != currentName)
-                .Any(t =>
-                    names.GetObjectCreations(t).Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span))
-                );
+
+        var otherProviderCalls = models
+            .DbContextProviderMethods.Concat(EmbeddedProviderMethodNames)
+            .Where(name => name != currentName)
+            .SelectMany(names.GetCalls);
+        if (
+            otherProviderCalls.Any(c =>
+                scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span)
+            )
+        )
+        {
+            return true;
+        }
+
+        var otherClientCreations = models
+            .DatabaseClientTypes.Concat(EmbeddedClientTypeNames)
+            .Where(name => name != currentName)
+            .SelectMany(names.GetObjectCreations);
+        return otherClientCreations.Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span));
     }
 }

@@ -26,40 +26,52 @@ internal sealed class Spof2008() : OperationRule(Rule)
         if (
             operation is not IInvocationOperation call
             || !context.IsType(call.TargetMethod.ContainingType, "StackExchange.Redis.ConnectionMultiplexer")
-            || ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
-            || fact.Options.Contains(ClientOptions.ConnectsLater)
-            || fact.Options.Contains(ClientOptions.MayConnectLater)
-            || ConnectionValues.IsIgnored(fact.Address.Key, context)
-            || RedisConnectFailureConsequences.DescribeConsequence(call, context, cancellationToken) is not { } consequence
-            || CallProtection.MayBeHandled(operation, context, cancellationToken)
         )
         {
             return null;
         }
 
-        var use = new ConnectionUse(ConnectionDriver.Other, consequence, fact.Address.Key, [], [.. context.Options.AllowedHosts]);
+        if (ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact)
+        {
+            return null;
+        }
+
+        var mayConnectLater =
+            fact.Options.Contains(ClientOptions.ConnectsLater) || fact.Options.Contains(ClientOptions.MayConnectLater);
+        if (mayConnectLater || ConnectionValues.IsIgnored(fact.Address.Key, context))
+        {
+            return null;
+        }
+
+        var consequence = RedisConnectFailureConsequences.DescribeConsequence(call, context, cancellationToken);
+        if (consequence is null || CallProtection.MayBeHandled(operation, context, cancellationToken))
+        {
+            return null;
+        }
+
+        var use = new ConnectionUse(
+            ConnectionDriver.Other,
+            consequence,
+            fact.Address.Key,
+            Options: [],
+            ExemptHosts: [.. context.Options.AllowedHosts]
+        );
         var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
             ?.WithProperty("dependencyKind", "cache")
             .WithProperty("clientName", fact.Name);
         if (
             finding is { DependsOnDeployment: true }
-            && context.Configuration.GetLoopbackValues(fact.Address.Key!).ToList() is [var local, ..] values
+            && FindIssueInDevelopmentSettings(fact.Address.Key!, use, context) is { } issue
         )
         {
-            // A deployment replaces the host in a development setting, but usually keeps its options.
-            var result = values.TrueForAll(value => use.Analyze(Rule.Id, value, null) is not null)
-                ? use.Analyze(Rule.Id, local, null)
-                : null;
-            return result is null
-                ? finding
-                : finding with
-                {
-                    DependsOnDeployment = false,
-                    Severity = DiagnosticSeverity.Warning,
-                    Fix = result.Fix,
-                    Arguments = ImmutableArray.Create(fact.Address.Key!, consequence),
-                };
+            return finding with
+            {
+                DependsOnDeployment = false,
+                Severity = DiagnosticSeverity.Warning,
+                Fix = issue.Fix,
+                Arguments = ImmutableArray.Create(fact.Address.Key!, consequence),
+            };
         }
 
         if (finding is null || fact.Address.Key is not null)
@@ -73,6 +85,19 @@ internal sealed class Spof2008() : OperationRule(Rule)
                 ? ImmutableArray.Create(fixLocation)
                 : ImmutableArray<Location>.Empty,
         };
+    }
+
+    /// <summary>Returns the issue of the first loopback value of the key, if all its loopback values have one.</summary>
+    private static ConnectionStringIssue? FindIssueInDevelopmentSettings(string key, ConnectionUse use, FactContext context)
+    {
+        // A deployment replaces the host in a development setting, but usually keeps its options.
+        var values = context.Configuration.GetLoopbackValues(key).ToList();
+        if (values.Count == 0 || values.Exists(value => use.Analyze(Rule.Id, value, location: null) is null))
+        {
+            return null;
+        }
+
+        return use.Analyze(Rule.Id, values[0], location: null);
     }
 
     /// <summary>Returns the location of the connection string or options object that a code fix can edit, or null.</summary>

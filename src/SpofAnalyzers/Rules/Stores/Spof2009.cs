@@ -26,9 +26,13 @@ internal sealed class Spof2009() : OperationRule(Rule)
         if (
             ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
             || fact.Server != Server.Redis
-            || fact.Options.Any(o => o == ClientOptions.HostList || RedisConfigurationChecks.IsSentinelOption(o))
-            || ConnectionValues.IsIgnored(fact.Address.Key, context)
         )
+        {
+            return null;
+        }
+
+        var canFailOver = fact.Options.Any(o => o == ClientOptions.HostList || RedisConfigurationChecks.IsSentinelOption(o));
+        if (canFailOver || ConnectionValues.IsIgnored(fact.Address.Key, context))
         {
             return null;
         }

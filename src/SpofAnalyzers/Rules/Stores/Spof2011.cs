@@ -125,23 +125,27 @@ internal sealed class Spof2011() : SingleEndpointRule(Rule)
         };
 
     /// <summary>Reports a <c>bolt://</c> address, which stays with one server. <c>neo4j://</c> discovers the others.</summary>
-    private RuleFinding? AnalyzeNeo4jDriver(
-        IInvocationOperation call,
-        FactContext context,
-        CancellationToken cancellationToken
-    ) =>
-        call.Arguments.FindArgument("uri") is { } uri
-        && ReadSingleMember(uri, ConnectionProvider.Unknown, context, cancellationToken)
-            is { Endpoint.Scheme: { } scheme } endpoint
-        && scheme.StartsWith("bolt", StringComparison.Ordinal)
-            ? CreateSingleEndpointFinding(
-                call,
-                endpoint,
-                FixText,
-                "The Neo4j driver",
-                "Use 'neo4j://' instead of 'bolt://' to discover the other members"
-            )
-            : null;
+    private RuleFinding? AnalyzeNeo4jDriver(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        if (call.Arguments.FindArgument("uri") is not { } uri)
+        {
+            return null;
+        }
+
+        var endpoint = ReadSingleMember(uri, ConnectionProvider.Unknown, context, cancellationToken);
+        if (endpoint is not { Endpoint.Scheme: { } scheme } || !scheme.StartsWith("bolt", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return CreateSingleEndpointFinding(
+            call,
+            endpoint,
+            FixText,
+            "The Neo4j driver",
+            "Use 'neo4j://' instead of 'bolt://' to discover the other members"
+        );
+    }
 
     /// <summary>Reports a single Cassandra contact point, unless the enclosing member adds another one.</summary>
     private RuleFinding? AnalyzeCassandraContactPoint(

@@ -64,12 +64,17 @@ internal sealed class Spof2012() : OperationRule(Rule)
     private static IOperation? GetConfiguredObject(IPropertyReferenceOperation target) =>
         target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance;
 
-    private static string? GetResourceName(IOperation? creation, FactContext context, CancellationToken cancellationToken) =>
-        creation is { } configuredObject
-        && ObjectPropertyValues.FromExpression(configuredObject) is var settings
-        && (settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.FindArgument("name")) is { } name
-            ? ValueFlow.GetText(name, context, cancellationToken)
-            : null;
+    private static string? GetResourceName(IOperation? creation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (creation is null)
+        {
+            return null;
+        }
+
+        var settings = ObjectPropertyValues.FromExpression(creation);
+        var name = settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.FindArgument("name");
+        return name is null ? null : ValueFlow.GetText(name, context, cancellationToken);
+    }
 
     private static bool IsConstantOne(IOperation value) =>
         value.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: (short)1 or 1 or 1L };

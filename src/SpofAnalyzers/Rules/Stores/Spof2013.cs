@@ -77,10 +77,17 @@ internal sealed class Spof2013() : SingleEndpointRule(Rule)
         if (
             ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is not { } fact
             || fact.Server != Server.RabbitMq
-            || fact.Options.Contains(ClientOptions.HostList)
-            || ConnectionValues.IsIgnored(fact.Address.Key, context)
-            || (operation is IObjectCreationOperation && RabbitMqHostLists.GetOrCreate(context, cancellationToken).IsAnyUsed)
         )
+        {
+            return null;
+        }
+
+        if (fact.Options.Contains(ClientOptions.HostList) || ConnectionValues.IsIgnored(fact.Address.Key, context))
+        {
+            return null;
+        }
+
+        if (operation is IObjectCreationOperation && RabbitMqHostLists.GetOrCreate(context, cancellationToken).IsAnyUsed)
         {
             return null;
         }
@@ -126,15 +133,25 @@ internal sealed class Spof2013() : SingleEndpointRule(Rule)
     private static bool IsMqttOptionsBuilder(INamedTypeSymbol type) =>
         type.Name == "MqttClientOptionsBuilder" && type.IsInNamespace("MQTTnet");
 
-    private RuleFinding? AnalyzeMqttServer(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Arguments is [{ Value: var server, Parameter.Type: { } type }, ..]
-        && (type.SpecialType == SpecialType.System_String || type.Name == "Uri")
-            ? CreateSingleEndpointFinding(
-                call,
-                ReadSingleMember(server, ConnectionProvider.Unknown, context, cancellationToken),
-                FixText,
-                "The MQTT client",
-                "Try another broker in the reconnect loop"
-            )
-            : null;
+    private RuleFinding? AnalyzeMqttServer(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        if (call.Arguments is not [{ Value: var server, Parameter.Type: { } type }, ..])
+        {
+            return null;
+        }
+
+        if (type.SpecialType != SpecialType.System_String && type.Name != "Uri")
+        {
+            return null;
+        }
+
+        var endpoint = ReadSingleMember(server, ConnectionProvider.Unknown, context, cancellationToken);
+        return CreateSingleEndpointFinding(
+            call,
+            endpoint,
+            FixText,
+            "The MQTT client",
+            "Try another broker in the reconnect loop"
+        );
+    }
 }

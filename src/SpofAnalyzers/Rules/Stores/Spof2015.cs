@@ -39,24 +39,29 @@ internal sealed class Spof2015() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            operation is not IInvocationOperation call
-            || !call.TargetMethod.ContainingType.IsInNamespace("RabbitMQ")
-            || FindQueueName(call, context, cancellationToken) is not { Length: > 0 } queue
-            || GetConstantBoolArgument(call, "exclusive") != false
-            || GetConstantBoolArgument(call, "autoDelete") != false
-            || GetConstantBoolArgument(call, "passive") == true
-            || IgnoredQueueWords.Any(w => queue.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0)
-        )
+        if (operation is not IInvocationOperation call || !call.TargetMethod.ContainingType.IsInNamespace("RabbitMQ"))
         {
             return null;
         }
 
-        var isExplicitlyClassic =
-            call.Arguments.FindArgument("arguments")?.UnwrapConversionsAndAwaits() is { } queueArguments
-            && (queueArguments is ILocalReferenceOperation local ? LocalWrites.GetSingleValue(local) : queueArguments)
-                .Descendants()
-                .Any(o => o.ConstantValue.Value is "classic");
+        if (FindQueueName(call, context, cancellationToken) is not { Length: > 0 } queue)
+        {
+            return null;
+        }
+
+        var mayBeTemporary =
+            GetConstantBoolArgument(call, "exclusive") != false || GetConstantBoolArgument(call, "autoDelete") != false;
+        if (mayBeTemporary || GetConstantBoolArgument(call, "passive") == true)
+        {
+            return null;
+        }
+
+        if (IgnoredQueueWords.Any(w => queue.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0))
+        {
+            return null;
+        }
+
+        var isExplicitlyClassic = SelectsClassicQueueType(call);
         var (state, consequence) = GetConstantBoolArgument(call, "durable") switch
         {
             false => ("not durable", "lost when the broker node restarts"),
@@ -80,6 +85,17 @@ internal sealed class Spof2015() : OperationRule(Rule)
             .WithProperty("server", Server.RabbitMq.Name)
             .WithProperty("queueType", isExplicitlyClassic || isTransient ? "classic" : null);
         return isTransient ? finding : finding.WithInfoSeverity();
+    }
+
+    private static bool SelectsClassicQueueType(IInvocationOperation call)
+    {
+        if (call.Arguments.FindArgument("arguments")?.UnwrapConversionsAndAwaits() is not { } arguments)
+        {
+            return false;
+        }
+
+        var argumentsValue = arguments is ILocalReferenceOperation local ? LocalWrites.GetSingleValue(local) : arguments;
+        return argumentsValue.Descendants().Any(o => o.ConstantValue.Value is "classic");
     }
 
     /// <summary>
@@ -112,12 +128,18 @@ internal sealed class Spof2015() : OperationRule(Rule)
         var argumentsValue = arguments is ILocalReferenceOperation local
             ? LocalWrites.GetSingleValue(local)?.UnwrapConversionsAndAwaits()
             : arguments;
-        return (
-                arguments is null
-                || arguments.ConstantValue is { HasValue: true, Value: null }
-                || argumentsValue is IObjectCreationOperation
-            )
-            && !IdentifierSearch.FindIdentifiers("XQueueType", call.Syntax.SyntaxTree, cancellationToken).Any()
-            && !call.GetRootOperation().Descendants().Any(o => o.ConstantValue is { HasValue: true, Value: "x-queue-type" });
+        var areArgumentsKnown =
+            arguments is null
+            || arguments.ConstantValue is { HasValue: true, Value: null }
+            || argumentsValue is IObjectCreationOperation;
+        if (!areArgumentsKnown)
+        {
+            return false;
+        }
+
+        var mentionsQueueType =
+            IdentifierSearch.FindIdentifiers("XQueueType", call.Syntax.SyntaxTree, cancellationToken).Any()
+            || call.GetRootOperation().Descendants().Any(o => o.ConstantValue is { HasValue: true, Value: "x-queue-type" });
+        return !mentionsQueueType;
     }
 }

@@ -25,11 +25,18 @@ internal sealed class Spof2016() : OperationRule(Rule)
         if (
             operation is not ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
             || !context.IsType(target.Property.ContainingType, "Confluent.Kafka.ClientConfig")
-            || value.UnwrapConversionsAndAwaits()
-                is not IFieldReferenceOperation { Field: { Name: "None" or "Leader", ContainingType.Name: "Acks" } field }
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || IsForExpendableData(operation)
         )
+        {
+            return null;
+        }
+
+        var field = (value.UnwrapConversionsAndAwaits() as IFieldReferenceOperation)?.Field;
+        if (field is not { Name: "None" or "Leader", ContainingType.Name: "Acks" })
+        {
+            return null;
+        }
+
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(operation) || IsForExpendableData(operation))
         {
             return null;
         }

@@ -115,15 +115,21 @@ internal sealed class Spof2018() : OperationRule(Rule)
             _ => false,
         };
 
-    private static bool IsDataSourceCall(IInvocationOperation call) =>
-        call.Syntax is InvocationExpressionSyntax
-        && !IsCacheCall(call)
-        && (
-            (
-                call.TargetMethod is { MethodKind: MethodKind.DelegateInvoke, ContainingType: var type }
-                && !IsRequestPipelineDelegate(type)
-            ) || (MethodNameVerbs.IsReadMethod(call.TargetMethod.Name) && CallProtection.IsTask(call.Type))
-        );
+    private static bool IsDataSourceCall(IInvocationOperation call)
+    {
+        if (call.Syntax is not InvocationExpressionSyntax || IsCacheCall(call))
+        {
+            return false;
+        }
+
+        var method = call.TargetMethod;
+        if (method.MethodKind == MethodKind.DelegateInvoke && !IsRequestPipelineDelegate(method.ContainingType))
+        {
+            return true;
+        }
+
+        return MethodNameVerbs.IsReadMethod(method.Name) && CallProtection.IsTask(call.Type);
+    }
 
     /// <summary>
     /// Returns true for an ASP.NET Core pipeline delegate. It is not a data source, because it can have side effects that an

@@ -193,14 +193,19 @@ internal sealed record FailoverConflict(
 
         if (hosts!.IndexOf(',') < 0)
         {
-            return role is "read-write" or "read-only" or "primary" or "standby" or "prefer-primary" or "prefer-standby"
-                ? new(
-                    "'Target Session Attributes' requires more than one 'Host'. Building the data source throws. Add the standby host or remove the keyword",
-                    "Add the standby as a second host, or remove 'Target Session Attributes'.",
-                    Edit: RemoveKeywordProperty,
-                    EditValue: "Target Session Attributes"
-                )
-                : null;
+            var requiresSeveralHosts =
+                role is "read-write" or "read-only" or "primary" or "standby" or "prefer-primary" or "prefer-standby";
+            if (!requiresSeveralHosts)
+            {
+                return null;
+            }
+
+            return new(
+                "'Target Session Attributes' requires more than one 'Host'. Building the data source throws. Add the standby host or remove the keyword",
+                "Add the standby as a second host, or remove 'Target Session Attributes'.",
+                Edit: RemoveKeywordProperty,
+                EditValue: "Target Session Attributes"
+            );
         }
 
         var parsed = EndpointParser.Parse("Host=" + hosts, ConnectionProvider.PostgreSql);
@@ -220,16 +225,20 @@ internal sealed record FailoverConflict(
             );
         }
 
-        return
-            role is null
-            && !isReader
-            && parsed.Endpoints.Count > 1
-            && parsed.Endpoints.All(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
-            ? CreateMissingRoleConflict(isRoleInCode) with
-            {
-                IsCertain = writes || keywords.IsTrue("loadbalancehosts"),
-            }
-            : null;
+        if (role is not null || isReader)
+        {
+            return null;
+        }
+
+        if (parsed.Endpoints.Count <= 1 || parsed.Endpoints.Any(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host)))
+        {
+            return null;
+        }
+
+        return CreateMissingRoleConflict(isRoleInCode) with
+        {
+            IsCertain = writes || keywords.IsTrue("loadbalancehosts"),
+        };
     }
 
     private static FailoverConflict CreateMissingRoleConflict(bool isRoleInCode)

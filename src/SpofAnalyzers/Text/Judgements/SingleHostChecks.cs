@@ -56,15 +56,20 @@ internal static class SingleHostChecks
 
         var host = parsed.Endpoints[0].Host;
         var isDirect = parsed.Options.Contains(FailoverOptionParser.DirectConnection);
-        var isOnlySeed =
-            parsed.Endpoints.Count == 1
-            && !parsed.Options.Any(o => o is "srv" || o.StartsWith("replicaSet", StringComparison.Ordinal))
-            && connectionString.IndexOf("loadBalanced=true", StringComparison.OrdinalIgnoreCase) < 0
-            && IsSingleMachine(host, use.ExemptHosts);
+        var isOnlySeed = parsed.Endpoints.Count == 1 && !HasMongoTopologyOption() && IsSingleMachine(host, use.ExemptHosts);
+        if (!isDirect && !isOnlySeed)
+        {
+            return null;
+        }
+
         var reason = isDirect
             ? $"is bound to '{host}'{locationSuffix} by 'directConnection=true'. It does not fail over. Remove the option and list the replica set members"
             : $"has the single seed host '{host}'{locationSuffix}. While it is down, a new process cannot connect. List several members or use 'mongodb+srv'";
-        return isDirect || isOnlySeed ? new(MongoFailoverAdvice, isDirect, reason) { Host = host } : null;
+        return new(MongoFailoverAdvice, IsWarning: isDirect, reason) { Host = host };
+
+        bool HasMongoTopologyOption() =>
+            parsed.Options.Any(o => o is "srv" || o.StartsWith("replicaSet", StringComparison.Ordinal))
+            || connectionString.IndexOf("loadBalanced=true", StringComparison.OrdinalIgnoreCase) >= 0;
     }
 
     /// <summary>
