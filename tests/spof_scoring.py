@@ -1,4 +1,4 @@
-"""Code that the scorers share."""
+"""Helpers shared by the scoring scripts."""
 import json
 import re
 import shlex
@@ -7,7 +7,7 @@ import sys
 
 
 def run_json(tool, *arguments):
-    """Runs the tool, which is a command line, and returns its JSON output. Ends the scorer if the tool prints none."""
+    """Runs the tool, which is a command line, and returns its JSON output. Exits if the output is not JSON."""
     run = subprocess.run([*shlex.split(tool), *map(str, arguments), "--format", "json"], capture_output=True, encoding="utf-8", check=False)
     try:
         return json.loads(run.stdout)

@@ -1,4 +1,5 @@
-# The packages of a release. Machine code is compiled on the system that it is for, so that each has a runner; a person pushes them.
+# Builds the release packages. Native AOT compiles on the target platform, so each platform has its own runner. A maintainer
+# publishes the packages manually.
 name: packages
 on:
   push:
@@ -20,7 +21,7 @@ jobs:
   machine-code:
     strategy:
       matrix:
-        # Machine code runs on no older Linux than the one that made it.
+        # A Native AOT binary does not run on a Linux version older than the one that built it.
         runner: [ubuntu-22.04, ubuntu-22.04-arm, macos-latest, windows-latest]
     runs-on: ${{ matrix.runner }}
     steps:

@@ -1,7 +1,7 @@
-using Spof.Analysis.Advising;
 using Spof.Analysis.Calls;
 using Spof.Analysis.Capacities;
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Recommendations;
 using Spof.Analysis.Scenarios;
 
 namespace Spof.Analysis;

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Spof.Analysis.Advising;
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Recommendations;
 
 namespace Spof.Analysis;
 

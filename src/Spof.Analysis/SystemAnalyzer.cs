@@ -1,8 +1,8 @@
 using Spof.Analysis.Acceptances;
-using Spof.Analysis.Advising;
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Recommendations;
 
 namespace Spof.Analysis;
 

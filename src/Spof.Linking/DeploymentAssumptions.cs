@@ -40,7 +40,7 @@ internal static class DeploymentAssumptions
             );
         }
 
-        if (declarations.Any(t => t.Kind == TargetKind.Kubernetes))
+        if (declarations.Any(t => t.Kind.RunsInCluster))
         {
             assumptions.Add(
                 new Assumption(

@@ -114,7 +114,7 @@ public static class Linker
 
     /// <summary>Returns true for a target with routes or names but no workloads, which run in other repositories.</summary>
     private static bool IsForwardingOnly(TargetDeclaration target) =>
-        target is { Kind: TargetKind.Kubernetes, Workloads.IsEmpty: true, IsVariant: false, OtherEnvironment: null }
+        target is { Kind.RunsInCluster: true, Workloads.IsEmpty: true, IsVariant: false, OtherEnvironment: null }
         && target
             .Routes.Select(r => r.At)
             .Concat(target.Names.Select(n => n.At))

@@ -263,7 +263,7 @@ internal sealed class TargetLinker(
                 )
                 {
                     HasUnknownSources = workload.Unknowns.Any(unknown => unknown.What == UnknownFact.EnvironmentSubject),
-                    IsComplete = graph.Declaration.Kind == TargetKind.Aspire,
+                    IsComplete = graph.Declaration.Kind.SuppliesAllAddresses,
                 };
                 usedKeys.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, deployedProject, closure, configuration));
                 ProbeEdges.AddProbeEdges(graph, component, container);

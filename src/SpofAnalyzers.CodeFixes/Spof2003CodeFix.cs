@@ -104,12 +104,12 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
     {
         var call = (InvocationExpressionSyntax)operation.Syntax;
         var argument = CodeSnippets.FindUnusedName("dependencies", model, call.SpanStart);
-        var setStrategy = $"ExecutionStrategy({argument} => new {FailoverStrategyGenerator.ClassName}({argument}))";
+        var setStrategy = $"ExecutionStrategy({argument} => new {NpgsqlExecutionStrategyGenerator.ClassName}({argument}))";
         var changed = diagnostic.AdditionalLocations switch
         {
             [] => AddProviderOptionsCall(call, operation, options, setStrategy, model, context.CancellationToken),
             [var location] when location.SourceTree == root.SyntaxTree && call.Span.Contains(location.SourceSpan) =>
-                FailoverStrategyGenerator.ReplaceRetryCall(call, location, setStrategy),
+                NpgsqlExecutionStrategyGenerator.ReplaceRetryCall(call, location, setStrategy),
             _ => null,
         };
         if (changed is not null)
@@ -120,7 +120,8 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
                 context,
                 diagnostic,
                 title,
-                () => FailoverStrategyGenerator.AddClassDeclaration(root.ReplaceNode(call, changed), model, call.SpanStart),
+                () =>
+                    NpgsqlExecutionStrategyGenerator.AddClassDeclaration(root.ReplaceNode(call, changed), model, call.SpanStart),
                 isRepeatable
             );
         }

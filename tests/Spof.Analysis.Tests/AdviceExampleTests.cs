@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Spof.Analysis.Advising;
+using Spof.Analysis.Recommendations;
 using Spof.Model;
 using static Spof.Analysis.Tests.Availability.PublishedAnswerTests;
 using static Spof.Analysis.Tests.SystemBuilder;

@@ -1,4 +1,4 @@
-using Spof.Analysis.Advising;
+using Spof.Analysis.Recommendations;
 using Spof.Model;
 using static Spof.Analysis.Tests.Availability.PublishedAnswerTests;
 using static Spof.Analysis.Tests.SystemBuilder;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Spof.Analysis;
-using Spof.Analysis.Advising;
+using Spof.Analysis.Recommendations;
 using Spof.Benchmarks.Systems;
 
 namespace Spof.Benchmarks;

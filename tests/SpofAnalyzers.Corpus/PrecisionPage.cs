@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using SpofAnalyzers.Corpus.Hosts;
-using SpofAnalyzers.Corpus.Places;
+using SpofAnalyzers.Corpus.PublicExamples;
 using SpofAnalyzers.Corpus.RealCode;
 using SpofAnalyzers.Corpus.Shapes;
 using SpofAnalyzers.Corpus.State;
@@ -92,7 +92,7 @@ internal static class PrecisionPage
     {
         page.Append(
             "\n## Cases from public code\n\nEach rule that warns has at least ten cases, taken from public code where it was likely to warn and rewritten as small programs\n"
-                + "(`tests/SpofAnalyzers.Corpus/Places`). A warning is *expected* if an on-call engineer would want it. Only a rule's own ten cases are a\n"
+                + "(`tests/SpofAnalyzers.Corpus/PublicExamples`). A warning is *expected* if an on-call engineer would want it. Only a rule's own ten cases are a\n"
                 + "true first try; its warnings on the cases of other rules were reviewed after the run.\n\n"
                 + "| Rule | Cases | Expected | False at first try | Missed at first try | False now | Missed now |\n|---|---|---|---|---|---|---|\n"
         );

@@ -19,7 +19,7 @@ internal sealed class OverloadCascadeSimulator
     private readonly LoadRedistribution _loadRedistribution;
     private readonly (FunctionGraph Graph, FailurePropagation Propagation)[] _propagationsByMode;
 
-    /// <param name="index">The target.</param>
+    /// <param name="index">The deployment to analyze.</param>
     /// <param name="reading">
     /// The optimistic assumption uses only declared loads; the pessimistic one adds autoscaler targets.
     /// </param>

@@ -11,7 +11,7 @@ internal static class SurvivorLoadCalculator
     private const int RatioDecimalPlaces = 4;
 
     /// <summary>Returns the load of a component before and after the failure of an instance, a host and a zone.</summary>
-    /// <param name="index">The target.</param>
+    /// <param name="index">The deployment to analyze.</param>
     /// <param name="componentIndex">The index of the component.</param>
     public static ComponentLoad AnalyzeComponentLoad(TargetIndex index, int componentIndex)
     {

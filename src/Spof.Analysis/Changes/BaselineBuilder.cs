@@ -18,7 +18,7 @@ public static class BaselineBuilder
                     (t, e) => new BaselineEntryPoint(t.Id, e.Id, e.Name, e.Routes)
                 ),
             ],
-            [.. system.Targets.Where(t => t.Kind != TargetKind.Code).Select(DescribeTarget)],
+            [.. system.Targets.Where(t => t.Kind.HasManifests).Select(DescribeTarget)],
             [.. targets.SelectMany(t => t.Components).Select(c => c.Facts)],
             [.. targets.SelectMany(t => t.UnresolvedAddresses).Select(a => a.Facts)],
             [.. system.Gaps.Where(g => g.IsError).Select(g => g.At.Path).Distinct()],

@@ -73,8 +73,15 @@ public sealed class BaselineComparison
     }
 
     /// <summary>Returns the ID of an entry point without the '#' suffix that selects some of its routes.</summary>
-    private static string GetBaseEntryPointId(string id, ImmutableArray<string> routes) =>
-        routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
+    private static string GetBaseEntryPointId(string id, ImmutableArray<string> routes)
+    {
+        if (routes.IsEmpty)
+        {
+            return id;
+        }
+
+        return ChildId.ParseInnermost(id) is { Name: not null } group ? group.Parent : "";
+    }
 
     private static IEnumerable<(string Target, Component Part)> GetComponentsThatCanFail(Assessment assessment) =>
         assessment.System.AnalyzedTargets.SelectMany(t => t.Components.Where(c => c.CanFail), (t, c) => (t.Id, c));

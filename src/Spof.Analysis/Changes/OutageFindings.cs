@@ -33,7 +33,7 @@ internal sealed class OutageFindings
     /// </summary>
     public IEnumerable<ChangeFinding> FindLostDeployments()
     {
-        string[] analyzed = [.. _diff.System.AnalyzedTargets.Where(t => t.Kind != TargetKind.Code).Select(t => t.Id)];
+        string[] analyzed = [.. _diff.System.AnalyzedTargets.Where(t => t.Kind.HasManifests).Select(t => t.Id)];
         if (analyzed.Except(_diff.Baseline.Targets.Select(t => t.Id)).Any())
         {
             yield break;

@@ -8,7 +8,7 @@ namespace Spof.Analysis.CutSets;
 /// </summary>
 internal sealed record ModeSolutionPair(ModeSolution Optimistic, ModeSolution Pessimistic)
 {
-    /// <param name="index">The target.</param>
+    /// <param name="index">The deployment to analyze.</param>
     /// <param name="events">One event table per failure scope.</param>
     /// <param name="mode">The mode to solve.</param>
     /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>

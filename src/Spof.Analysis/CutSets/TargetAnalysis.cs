@@ -1,9 +1,9 @@
 using Spof.Analysis.Availability;
 using Spof.Analysis.Calls;
 using Spof.Analysis.Capacities;
+using Spof.Analysis.CommonCauses;
 using Spof.Analysis.Graphs;
 using Spof.Analysis.HigherOrders;
-using Spof.Analysis.JointLosses;
 
 namespace Spof.Analysis.CutSets;
 

@@ -7,7 +7,7 @@ internal sealed class CodeFindingSeverities(SystemModel system)
 {
     private readonly ILookup<string, EntryKind> _callerKindsByDependency = (
         from target in system.Targets
-        where target is { Role: TargetRole.Judged, Kind: not TargetKind.Code }
+        where target is { Role: TargetRole.Judged, Kind.HasManifests: true }
         from id in target.Components.SelectMany(c => c.Projects)
         join project in system.Projects on id equals project.Id
         from entry in project.Entries

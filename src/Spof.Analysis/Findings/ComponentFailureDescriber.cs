@@ -6,7 +6,7 @@ namespace Spof.Analysis.Findings;
 /// Chooses the message and the fix for the failure of one instance or third party (SPOF7001), or of a primary that needs a manual
 /// failover (SPOF7006).
 /// </summary>
-internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChainBuilder evidence, InProcessStateFinder state)
+internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChainBuilder evidence, CriticalStateFinder state)
 {
     private const string SinglePointOfFailureRuleId = "SPOF7001";
     private const string ManualFailoverRuleId = "SPOF7006";
@@ -48,7 +48,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     private Weakness? FindCausingWeakness(FailureImpacts impacts)
     {
         var causes = impacts
-            .MainImpacts.Where(impact => impact.Mode != OperationMode.Start)
+            .TriggeringImpacts.Where(impact => impact.Mode != OperationMode.Start)
             .Select(impact => evidence.FindCausingWeakness(impact.Cut.Witness, impact.Mode));
         return causes.Contains(null) ? null : causes.FirstOrDefault();
     }

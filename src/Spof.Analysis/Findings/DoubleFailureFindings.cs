@@ -129,7 +129,7 @@ internal sealed class DoubleFailureFindings
     private Finding CreateFinding(string first, string second, FailureImpacts impacts)
     {
         var (a, b) = (_evidence.FindComponent(first)!, _evidence.FindComponent(second)!);
-        var failureClass = impacts.MainImpacts[0].Cut.Events[0].Class;
+        var failureClass = impacts.TriggeringImpacts[0].Cut.Events[0].Class;
         Evidence[] declared = [.. a.Evidence.Take(1), .. b.Evidence.Take(1)];
         var (impact, level, confidence) = impacts.FindMostSevere(
             i => _evidence.GetConfidence(i.Cut.Witness, i.Mode, _entryPoints[i.EntryPoint], declared),
@@ -158,7 +158,7 @@ internal sealed class DoubleFailureFindings
             Nodes = [first, second],
             EntryPoints = impacts.DownEntryPoints,
             DownComponents = _outages.FindDownComponents(
-                graph => GetFailedFunctions(graph, impacts.MainImpacts[0].Cut),
+                graph => GetFailedFunctions(graph, impacts.TriggeringImpacts[0].Cut),
                 OutageCertainty.Certain,
                 impacts.Modes
             ),

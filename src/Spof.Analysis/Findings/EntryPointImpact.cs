@@ -31,7 +31,7 @@ internal sealed class FailureImpacts
         _entryPoints = entryPoints;
         Verdict = own[0].Cut.Verdict;
         All = all;
-        MainImpacts = own;
+        TriggeringImpacts = own;
         var primaryEntryPoints = own.Select(i => i.EntryPoint).ToHashSet();
         ReportedImpacts = [.. own, .. all.Where(i => i.Cut.Verdict <= Verdict && !primaryEntryPoints.Contains(i.EntryPoint))];
         Modes = [.. ReportedImpacts.Select(i => i.Mode).Distinct().Order()];
@@ -47,10 +47,10 @@ internal sealed class FailureImpacts
     public IReadOnlyCollection<EntryPointImpact> All { get; }
 
     /// <summary>The impacts that the finding is created for. If any of them is certain, only the certain ones are kept.</summary>
-    public ImmutableArray<EntryPointImpact> MainImpacts { get; }
+    public ImmutableArray<EntryPointImpact> TriggeringImpacts { get; }
 
     /// <summary>
-    /// <see cref="MainImpacts"/>, followed by impacts on other entry points that are at least as certain. Other findings report those
+    /// <see cref="TriggeringImpacts"/>, followed by impacts on other entry points that are at least as certain. Other findings report those
     /// too, but they are included so that the list of entry points matches a simulation of the failure.
     /// </summary>
     public ImmutableArray<EntryPointImpact> ReportedImpacts { get; }
@@ -89,7 +89,7 @@ internal sealed class FailureImpacts
         Func<EntryPointImpact, int, Confidence, SeverityDecision> getSeverity
     )
     {
-        var rated = MainImpacts.Select(i =>
+        var rated = TriggeringImpacts.Select(i =>
         {
             var confidence = getConfidence(i);
             return (Impact: i, Level: getSeverity(i, _entryPoints[i.EntryPoint].Tier, confidence), Confidence: confidence);
@@ -97,7 +97,7 @@ internal sealed class FailureImpacts
         var mostSevere = rated.MinBy(j =>
             (-(int)j.Level.Level, -(int)j.Confidence, j.Impact.Cut.Witness.Length, j.Impact.EntryPoint, (int)j.Impact.Mode)
         );
-        return MainImpacts.All(i => i.EntryPoint == MainImpacts[0].EntryPoint)
+        return TriggeringImpacts.All(i => i.EntryPoint == TriggeringImpacts[0].EntryPoint)
             ? mostSevere
             : mostSevere with
             {

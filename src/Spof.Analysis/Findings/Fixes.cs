@@ -184,7 +184,7 @@ internal static class Fixes
     public static Remedy GetDomainFix(FailureClass failureClass, TargetKind target) =>
         failureClass switch
         {
-            FailureClass.Host or FailureClass.Zone when target == TargetKind.Compose => MoveFromComposeToCluster,
+            FailureClass.Host or FailureClass.Zone when target.IsSingleHost => MoveFromComposeToCluster,
             FailureClass.Host => new(
                 "Spread the instances over hosts.",
                 "Use required anti-affinity, or a topology spread constraint with DoNotSchedule. Such rules leave pods pending "

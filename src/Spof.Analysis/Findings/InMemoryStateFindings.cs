@@ -15,10 +15,10 @@ internal sealed class InMemoryStateFindings
     private const string RuleId = "SPOF7060";
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
-    private readonly InProcessStateFinder _state;
+    private readonly CriticalStateFinder _state;
     private readonly OutageFinder _outages;
 
-    public InMemoryStateFindings(TargetAnalysis analysis, InProcessStateFinder state)
+    public InMemoryStateFindings(TargetAnalysis analysis, CriticalStateFinder state)
     {
         _analysis = analysis;
         _target = analysis.Index.Target;
@@ -93,7 +93,7 @@ internal sealed class InMemoryStateFindings
             Chain = evidence,
             Witness = [component.Id],
             Confidence = confidence,
-            Fix = $"Move {names} to a shared store. {InProcessStateFinder.SharedStateCaution}",
+            Fix = $"Move {names} to a shared store. {CriticalStateFinder.SharedStateCaution}",
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "dataLoss")
                 .Add(HeldStateProperty, names)

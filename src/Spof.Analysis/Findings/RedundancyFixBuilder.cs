@@ -6,7 +6,7 @@ namespace Spof.Analysis.Findings;
 /// Creates fixes that add instances to a component, including all prerequisite and follow-up steps. Without those steps, a second
 /// instance would cause new findings, such as unshared state, a shared zone, or an update that stops both instances.
 /// </summary>
-internal sealed class RedundancyFixBuilder(TargetIndex index, InProcessStateFinder state)
+internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinder state)
 {
     private readonly Lazy<HardDependencyAnalysis> _hardDependencies = new(() => new HardDependencyAnalysis(index));
 
@@ -18,7 +18,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, InProcessStateFind
     /// </summary>
     public FailureDomainKind? FindSharedDomain(Component component)
     {
-        if (index.Target.EffectivePlatform == TargetKind.Compose && IsPinnedToOneDomain(component, FailureDomainKind.Host))
+        if (index.Target.EffectivePlatform.IsSingleHost && IsPinnedToOneDomain(component, FailureDomainKind.Host))
         {
             return FailureDomainKind.Host;
         }
@@ -61,7 +61,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, InProcessStateFind
 
         var blockers = state.GetScaleOutBlockers(component);
         var list = blockers.Length > 1 ? $"The first step applies to {Phrases.FormatList(blockers.Select(b => b.Name))}." : null;
-        string?[] cautions = [list, blockers.Any(b => !b.IsTimer) ? InProcessStateFinder.SharedStateCaution : null, fix.Caution];
+        string?[] cautions = [list, blockers.Any(b => !b.IsTimer) ? CriticalStateFinder.SharedStateCaution : null, fix.Caution];
         var caution = string.Join(' ', cautions.OfType<string>());
         return new(string.Join(' ', GetLaterSteps(component, fix).Prepend(change)), caution.Length > 0 ? caution : null);
     }
@@ -78,7 +78,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, InProcessStateFind
             { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
                 when FindSharedDomain(component) == FailureDomainKind.Zone => Fixes.RunTwoInstancesAcrossZones,
             { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
-                when index.Target.EffectivePlatform == TargetKind.Compose => Fixes.GetSingleInstanceFix(component.Kind) with
+                when index.Target.EffectivePlatform.IsSingleHost => Fixes.GetSingleInstanceFix(component.Kind) with
             {
                 Change = "Run two instances.",
             },

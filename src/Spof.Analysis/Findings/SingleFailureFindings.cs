@@ -25,7 +25,7 @@ internal sealed class SingleFailureFindings
     private readonly ComponentFailureDescriber _componentDescriber;
     private readonly DomainFailureDescriber _domainDescriber;
 
-    public SingleFailureFindings(TargetAnalysis analysis, EvidenceChainBuilder evidence, InProcessStateFinder state)
+    public SingleFailureFindings(TargetAnalysis analysis, EvidenceChainBuilder evidence, CriticalStateFinder state)
     {
         _analysis = analysis;
         _evidence = evidence;

@@ -7,7 +7,7 @@ internal static class SystemFindings
 {
     public static ImmutableArray<Finding> FindInSystem(SystemModel system, IEnumerable<TargetAnalysis> targets)
     {
-        var state = new InProcessStateFinder(system.Projects);
+        var state = new CriticalStateFinder(system.Projects);
         var found = targets.SelectMany(target => FindInTarget(target, state)).ToList();
 
         return
@@ -24,7 +24,7 @@ internal static class SystemFindings
     }
 
     /// <summary>Returns the findings of the system rules for one target. Their messages state only the problem.</summary>
-    public static List<Finding> FindInTarget(TargetAnalysis target, InProcessStateFinder state)
+    public static List<Finding> FindInTarget(TargetAnalysis target, CriticalStateFinder state)
     {
         var evidence = new EvidenceChainBuilder(target.Index);
         var losses = new SingleFailureFindings(target, evidence, state).FindAll().ToList();

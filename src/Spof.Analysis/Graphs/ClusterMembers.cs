@@ -24,8 +24,8 @@ internal sealed class ClusterMembers
     /// <summary>Returns the cluster that stays up without this member; null if there is none.</summary>
     public Component? FindCluster(Component member)
     {
-        var separator = member.Id.LastIndexOf('#');
-        var workload = separator > 0 ? FindComponent(member.Id[..separator]) : null;
+        var memberId = ChildId.ParseInnermost(member.Id);
+        var workload = memberId.Name is null ? null : FindComponent(memberId.Parent);
         if (workload is not null && HasAutomaticFailover(workload))
         {
             return workload;

@@ -3,8 +3,9 @@ namespace Spof.Analysis.Graphs;
 /// <summary>Compiles a target to a <see cref="FunctionGraph"/>.</summary>
 internal static class FunctionGraphBuilder
 {
-    /// <param name="index">The target.</param>
-    /// <param name="mode">The mode to analyze.</param>
+    /// <summary>Builds the graph of success conditions: each node is up if enough of the nodes that it depends on are up.</summary>
+    /// <param name="index">The components and dependencies of the deployment.</param>
+    /// <param name="mode">The kind of operation that must succeed, such as a read or a write.</param>
     /// <param name="analysisCase">Whether to assume the best or the worst case for unknown values.</param>
     /// <param name="includeSoft">True to include soft dependencies. A function that is down only with them is degraded.</param>
     /// <param name="includeUnknown">True to include dependencies of unknown strength even in the best case.</param>

@@ -8,7 +8,7 @@ internal sealed class TargetIndex
     private readonly Lazy<bool> _areReadAndWriteEquivalent;
     private ServiceMap? _services;
 
-    /// <param name="target">The target.</param>
+    /// <param name="target">The deployment to analyze.</param>
     /// <param name="domains">An existing index of the target's domains; null to create one.</param>
     public TargetIndex(DeploymentTarget target, DomainIndex? domains = null)
     {

@@ -3,7 +3,7 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Scenarios;
 
 /// <summary>Translates the result of a simulated failure into the state of each route of each service.</summary>
-/// <param name="index">The target.</param>
+/// <param name="index">The deployment to analyze.</param>
 /// <param name="scenarios">One scenario for each mode, after the failure.</param>
 /// <param name="unresolvedCalls">The components with an unresolved call that may lead to something that is down.</param>
 /// <param name="failedWithUnknownCallers">The name of a failed component whose callers are unknown; null when there is none.</param>

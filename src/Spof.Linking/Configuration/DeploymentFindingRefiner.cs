@@ -141,8 +141,7 @@ internal static class DeploymentFindingRefiner
             HasNoHttpProbe =
                 runs.Any()
                 && runs.All(run =>
-                    run.Graph.Declaration.Kind is TargetKind.Aspire or TargetKind.Kubernetes
-                    && run.Workload.Containers.All(c => c.Probes.IsEmpty)
+                    run.Graph.Declaration.Kind.DeclaresAllProbes && run.Workload.Containers.All(c => c.Probes.IsEmpty)
                 ),
         };
 

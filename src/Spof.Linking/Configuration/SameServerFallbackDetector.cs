@@ -10,7 +10,7 @@ internal sealed class SameServerFallbackDetector(IEnumerable<CodeDependency> dep
 {
     private readonly ILookup<string, CodeDependency> _dependencies = dependencies.ToLookup(dependency => dependency.Id);
 
-    /// <summary>Makes each handled failure of an entry unknown if a fallback of the entry calls the same server.</summary>
+    /// <summary>Changes a soft dependency to unknown if its fallback calls the same server, which would be down too.</summary>
     public ProgramEntry Apply(ProgramEntry entry)
     {
         var fallbacks = entry.Needs.Where(need => need.IsFallback).ToList();

@@ -193,7 +193,7 @@ internal sealed class AddressLinker(
             return (open, HostMatchKind.OtherRepository);
         }
 
-        if (isPlatformName && graph.Declaration.Kind != TargetKind.Code)
+        if (isPlatformName && graph.Declaration.Kind.HasManifests)
         {
             return null;
         }

@@ -80,7 +80,7 @@ internal static class CloudEdges
     {
         var (target, product) = (graph.Declaration, ComponentClassifier.ClassifyByClientLibrary(client.Technology)?.Technology);
         var stores = target.Workloads.Where(w => w.Cloud is not null && w.Technology == product).ToList();
-        if (stores.Count < 2 && target.Kind != TargetKind.Aspire)
+        if (stores.Count < 2 && !target.Kind.SuppliesAllAddresses)
         {
             return stores.FirstOrDefault();
         }
@@ -108,7 +108,7 @@ internal static class CloudEdges
             return only;
         }
 
-        if (target.Kind == TargetKind.Aspire)
+        if (target.Kind.SuppliesAllAddresses)
         {
             return null; // An AppHost declares every address, so there is nothing to guess.
         }

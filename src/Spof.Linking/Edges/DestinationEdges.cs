@@ -263,7 +263,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
 
     private string GetOrAddDestinationComponent(Component broker, DestinationReplication copies)
     {
-        var id = $"{broker.Id}#{copies.Name}";
+        var id = ChildId.Format(broker.Id, copies.Name ?? "");
         if (graph.FindComponent(id) is null)
         {
             var all = Count.FromExact(copies.ReplicationFactor!.Value);

@@ -86,11 +86,7 @@ internal static class RouteEdges
         }
 
         // In Compose, a DNS name disappears with its container. The name of a Kubernetes Service remains.
-        if (
-            graph.Declaration.Kind == TargetKind.Compose
-            && route.ProxyWorkloadId is { } via
-            && graph.FindComponent(via) is { } proxy
-        )
+        if (graph.Declaration.Kind.HasRoundRobinDns && route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
         {
             foreach (
                 var (backend, link) in linked.Where(b =>
@@ -122,7 +118,7 @@ internal static class RouteEdges
     /// Returns true if the proxy itself chooses among the replicas of a Compose service. In a cluster, the platform chooses.
     /// </summary>
     private static bool IsReplicatedComposeService(TargetGraph graph, ImmutableArray<string> targets) =>
-        graph.Declaration.Kind == TargetKind.Compose && graph.FindComponent(targets[0])?.Instances.Min > 1;
+        graph.Declaration.Kind.HasRoundRobinDns && graph.FindComponent(targets[0])?.Instances.Min > 1;
 
     private static Evidence MarkResolvedUnlessInferred(Evidence at) =>
         at.How == EvidenceCertainty.Inferred ? at : at with { How = EvidenceCertainty.Resolved };
@@ -133,7 +129,7 @@ internal static class RouteEdges
         var proxy = route.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Name : null;
         var portSuffix = route.ListenPort is { } port ? ":" + port : "";
         var address = (route.Host ?? "") + (route.Path ?? portSuffix);
-        var owner = proxy ?? route.Id.Split('#')[0].Split('/')[^1];
+        var owner = proxy ?? ChildId.ParseOutermost(route.Id).Parent.Split('/')[^1];
         return address.Length == 0 ? owner : $"{owner} {address}";
     }
 }

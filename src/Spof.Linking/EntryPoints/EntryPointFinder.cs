@@ -83,10 +83,10 @@ internal sealed class EntryPointFinder(
         foreach (var responder in _chains.GetServingComponents(exposure, target))
         {
             var id = exposure.Id;
-            if (responder.Id.IndexOf('#', StringComparison.Ordinal) is >= 0 and var hashIndex)
+            if (ChildId.ParseOutermost(responder.Id).Name is { } position)
             {
                 // A route's id consists of the object that exposes it and the route's position in that object.
-                id = exposure.Id.Split('#')[0] + responder.Id[hashIndex..];
+                id = ChildId.Format(ChildId.ParseOutermost(exposure.Id).Parent, position);
                 graph.AddAlias(id, responder.Id);
             }
 

@@ -173,7 +173,7 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
             && !outer.Id.Contains('#' + routeHost, StringComparison.Ordinal)
                 ? null
                 : request.Host;
-        var id = $"{GetRouteOwnerId(outer.Id)}#{host}{request.OriginalPath}";
+        var id = ChildId.Format(GetRouteOwnerId(outer.Id), host + request.OriginalPath);
         var unique = id;
         for (var number = 2; graph.FindComponent(unique) is not null; number++)
         {
@@ -189,6 +189,5 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
             : $"{outer.Name} {request.Host}{request.OriginalPath}";
 
     /// <summary>Returns the id of the Ingress, proxy or other object that a route belongs to.</summary>
-    private static string GetRouteOwnerId(string routeId) =>
-        routeId.IndexOf('#', StringComparison.Ordinal) is >= 0 and var hash ? routeId[..hash] : routeId;
+    private static string GetRouteOwnerId(string routeId) => ChildId.ParseOutermost(routeId).Parent;
 }

@@ -557,7 +557,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
         var part = programEntryPoint with
         {
-            Id = $"{programEntryPoint.Id}#{group.Key}",
+            Id = ChildId.Format(programEntryPoint.Id, group.Key),
 
             ComponentId = id,
             Routes = group.RouteNames,
@@ -585,7 +585,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     private string GetOrAddRouteToGroup(Component route, Component program, RouteGroup group, string target)
     {
         var anyRouteId = program.Id + AnyRouteSuffix;
-        var id = $"{route.Id}#{group.Key}";
+        var id = ChildId.Format(route.Id, group.Key);
         if (graph.FindComponent(id) is null)
         {
             graph.AddComponent(route with { Id = id, Aliases = [], Name = $"{route.Name} {group.Key}" });
@@ -604,7 +604,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         return id;
     }
 
-    private static string GetGroupId(string program, RouteGroup group) => $"{program}#{group.Key}";
+    private static string GetGroupId(string program, RouteGroup group) => ChildId.Format(program, group.Key);
 
     private static DependencyStrength GetWeakerStrength(DependencyStrength a, DependencyStrength b) =>
         GetStrengthRank(a) < GetStrengthRank(b) ? a : b;

@@ -84,7 +84,7 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
             .Concat(GetIngressClassNames())
             .Concat(GetMessageNames(isSent: true));
 
-    private bool IsKubernetes => (graph.Declaration.Platform ?? graph.Declaration.Kind) == TargetKind.Kubernetes;
+    private bool IsKubernetes => (graph.Declaration.Platform ?? graph.Declaration.Kind).RunsInCluster;
 
     public static bool IsHostId(string id) => id.StartsWith(HostIdPrefix, StringComparison.Ordinal);
 

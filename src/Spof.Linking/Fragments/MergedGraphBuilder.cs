@@ -35,7 +35,7 @@ internal sealed class MergedGraphBuilder
                 Name = FragmentMerge.MergedTargetId,
                 Kind = _targets
                     .CountBy(t => t.Target.EffectivePlatform)
-                    .OrderBy(k => k.Key == TargetKind.Code)
+                    .OrderBy(k => !k.Key.HasManifests)
                     .ThenByDescending(k => k.Value)
                     .ThenBy(k => k.Key)
                     .First()

@@ -39,7 +39,7 @@ public sealed class PartialSystem
             t => new FragmentIdQualifier(
                 name,
                 _analyzedTargets.Length == 1 ? name : $"{name}/{t.Target.Id}",
-                t.Target.EffectivePlatform != TargetKind.Kubernetes
+                !t.Target.EffectivePlatform.RunsInCluster
             )
         );
         var entities = new BackstageEntityMap(catalog, [.. _analyzedTargets.Select(t => t.Target)], System.Projects);

@@ -28,7 +28,7 @@ internal sealed class DirectlyAddressedPods(TargetGraph graph)
             return workload;
         }
 
-        var id = $"{workload}#{name.ToLowerInvariant()}";
+        var id = ChildId.Format(workload, name.ToLowerInvariant());
         if (_workloadByPodId.TryAdd(id, workload))
         {
             if (component.Replication == ReplicationStyle.Independent)
@@ -73,7 +73,7 @@ internal sealed class DirectlyAddressedPods(TargetGraph graph)
             return pod;
         }
 
-        if (graph.Declaration.Kind != TargetKind.Kubernetes || labels.Length < 2)
+        if (!graph.Declaration.Kind.RunsInCluster || labels.Length < 2)
         {
             return null;
         }

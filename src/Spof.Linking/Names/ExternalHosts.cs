@@ -20,7 +20,7 @@ internal static class ExternalHosts
         var classification = HostClassifier.Classify(address.Host, HostClassifierOptions.Empty);
         var isName = classification.Class is HostClass.SingleLabel or HostClass.KubernetesService;
         var known =
-            isName && graph.Declaration.Kind == TargetKind.Code
+            isName && !graph.Declaration.Kind.HasManifests
                 ? InferComponentKind(address, technology)
                 : InferComponentKind(address, technology, classification.Class);
         if (known is not { } kind)

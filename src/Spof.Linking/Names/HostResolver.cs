@@ -70,7 +70,7 @@ internal sealed class HostResolver
             return _byQualifiedName.GetValueOrDefault(pattern);
         }
 
-        if ((_graph.Declaration.Platform ?? _graph.Declaration.Kind) != TargetKind.Kubernetes)
+        if (!(_graph.Declaration.Platform ?? _graph.Declaration.Kind).RunsInCluster)
         {
             return null;
         }

@@ -58,11 +58,7 @@ internal sealed class ProjectHostResolver(TargetGraph graph, ProjectMatcher matc
         }
 
         var id = hostingIds is [var only] ? only : project.Id;
-        if (
-            hostingIds.Length == 1
-            && graph.Declaration.Kind == TargetKind.Kubernetes
-            && graph.FindComponent("host:" + host) is null
-        )
+        if (hostingIds.Length == 1 && graph.Declaration.Kind.RunsInCluster && graph.FindComponent("host:" + host) is null)
         {
             // The pods run, but only a Service gives them a DNS name.
             var service = $"k8s:{caller.Scope}/Service/{host.Split('.')[0]}";

@@ -152,11 +152,7 @@ internal static class ConfiguredEntryPoints
         return new[] { entry.ComponentId, exposing, graph.FindComponent(exposing)?.Id }.OfType<string>();
     }
 
-    private static string GetPath(EntryPoint entry)
-    {
-        var hash = entry.Id.IndexOf('#', StringComparison.Ordinal);
-        return hash < 0 ? "" : entry.Id[(hash + 1)..];
-    }
+    private static string GetPath(EntryPoint entry) => ChildId.ParseOutermost(entry.Id).Name ?? "";
 
     /// <summary>
     /// Merges the entry points of one component, such as two ports, unless the user configured them differently.

@@ -111,8 +111,7 @@ internal sealed class SettingMatcher
     /// <summary>Returns the object that exposes an entry point, such as an Ingress. It may not be a component.</summary>
     public static NamedNode GetExposingNode(EntryPoint entry)
     {
-        var hash = entry.Id.IndexOf('#', StringComparison.Ordinal);
-        var id = hash < 0 ? entry.Id : entry.Id[..hash];
+        var id = ChildId.ParseOutermost(entry.Id).Parent;
         return new NamedNode(id, id[(id.LastIndexOfAny(['/', ':']) + 1)..], []);
     }
 

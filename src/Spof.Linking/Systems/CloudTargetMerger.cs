@@ -62,7 +62,7 @@ internal static class CloudTargetMerger
     {
         if (!user.IsCloud)
         {
-            return user.Kind == TargetKind.Kubernetes && (cloud.Workloads.Any(IsCluster) || !HasContainers(cloud));
+            return user.Kind.RunsInCluster && (cloud.Workloads.Any(IsCluster) || !HasContainers(cloud));
         }
 
         if (user.Kind != cloud.Kind || GetPurpose(user) != FolderPurpose.Product)
@@ -95,7 +95,7 @@ internal static class CloudTargetMerger
 
         WorkloadDeclaration PlaceOnClusters(WorkloadDeclaration workload)
         {
-            if (workload.Cloud is not null || user.Kind != TargetKind.Kubernetes || clusters.Count == 0)
+            if (workload.Cloud is not null || !user.Kind.RunsInCluster || clusters.Count == 0)
             {
                 return workload;
             }

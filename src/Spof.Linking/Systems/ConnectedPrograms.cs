@@ -70,7 +70,7 @@ internal static class ConnectedPrograms
             ];
         }
 
-        static string GetProgramId(string id) => id.Split('#')[0];
+        static string GetProgramId(string id) => ChildId.ParseOutermost(id).Parent;
     }
 
     private static string GetSystemName(CodeProject[] programs)

@@ -53,7 +53,7 @@ internal sealed class DeploymentCandidate
         // An AppHost that names a publisher ranks ahead of a Compose project. Any other AppHost ranks behind it.
         var formatRank = target switch
         {
-            { Kind: not TargetKind.Aspire } => 0,
+            { Kind.IsApplicationModel: false } => 0,
             { Platform: null } => 1,
             _ => -1,
         };
@@ -90,7 +90,7 @@ internal sealed class DeploymentCandidate
 
     public FolderPurpose Purpose { get; }
 
-    public bool IsLocal => Target.Kind is TargetKind.Compose or TargetKind.Aspire;
+    public bool IsLocal => Target.Kind.RunsLocally;
 
     /// <summary>False if the target runs only known third-party images, such as stores, proxies and dashboards.</summary>
     public bool HasCustomServices => _serviceNames.Count > 0;
@@ -113,7 +113,7 @@ internal sealed class DeploymentCandidate
     public bool HasProductionProjects => Projects.Any(p => NonProductFolders.GetPurpose(p.Path) == FolderPurpose.Product);
 
     /// <summary>True for a Compose project that runs its programs in Development. Another repository may deploy them.</summary>
-    public bool IsDevelopmentCompose => Target.Kind == TargetKind.Compose && HasProductionProjects && IsInDevelopment;
+    public bool IsDevelopmentCompose => Target.Kind.IsSingleHost && HasProductionProjects && IsInDevelopment;
 
     /// <summary>True if the target runs no known code from the repository and consists mostly of third-party images.</summary>
     public bool IsMostlyOffTheShelf { get; }
@@ -126,14 +126,14 @@ internal sealed class DeploymentCandidate
     {
         if (Purpose == other.Purpose)
         {
-            if (other._isTaggedForOtherEnvironment && Target.Kind == TargetKind.Kubernetes)
+            if (other._isTaggedForOtherEnvironment && Target.Kind.RunsInCluster)
             {
                 return HasProductionProjects
                     && _rank.Distance <= 0
                     && (other.Projects.IsEmpty || HasSharedProjectOrSolution(other));
             }
 
-            if (Target.Kind == TargetKind.Kubernetes && other.Target.IsCloud)
+            if (Target.Kind.RunsInCluster && other.Target.IsCloud)
             {
                 return _rank.Distance <= other._rank.Distance && HasAllProgramsOf(other);
             }

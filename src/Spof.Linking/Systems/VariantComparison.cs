@@ -23,9 +23,9 @@ internal static class VariantComparison
         IReadOnlyList<TargetDeclaration> analyzed
     )
     {
-        var isAspire = variant.Kind == TargetKind.Aspire;
+        var isAspire = variant.Kind.IsApplicationModel;
         var originals = analyzed
-            .Where(t => isAspire ? t.RenderedFrom.SequenceEqual(variant.RenderedFrom) : t.Kind != TargetKind.Aspire)
+            .Where(t => isAspire ? t.RenderedFrom.SequenceEqual(variant.RenderedFrom) : !t.Kind.IsApplicationModel)
             .SelectMany(t => t.Workloads)
             .Where(w => !isAspire || w is { Instances.IsExact: true, Cloud: null });
         return from workload in variant.Workloads

@@ -16,7 +16,7 @@ internal sealed class AspireContainerMapper
 {
     private const string UnknownPlaceholder = "not-shown";
     private const int MaxFilesPerMount = 200;
-    private const int BudgetStepsPerVariable = 100;
+    private const int StepCostPerVariable = 100;
 
     private readonly AppModel _model;
     private readonly AppResource _resource;
@@ -25,7 +25,7 @@ internal sealed class AspireContainerMapper
     public AspireContainerMapper(AppModel model, AppResource resource)
     {
         (_model, _resource) = (model, resource);
-        model.Evaluation.Budget.Spend(BudgetStepsPerVariable * resource.Environment.Members.Count);
+        model.Evaluation.Budget.Spend(StepCostPerVariable * resource.Environment.Members.Count);
         foreach (
             var (key, value) in resource.Environment.Members.Where(variable =>
                 variable.Value.Data is not (null or InterpretedObject { IsEmptyPlaceholder: true })

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;

@@ -160,7 +160,7 @@ internal sealed class CloudFormat(
     private static string? FindEnvironmentTag(IEnumerable<CloudResource> resources)
     {
         var allTags = resources
-            .Where(r => Catalogue.ResourceCatalog.EntriesByType.ContainsKey(r.Type))
+            .Where(r => Catalog.ResourceCatalog.EntriesByType.ContainsKey(r.Type))
             .Select(r => (r.Properties.Data as LazyObject)?["tags"] ?? r.Properties["tags"])
             .Where(tags => tags.IsObject)
             .SelectMany(tags => tags.AsMap);

@@ -1,4 +1,4 @@
-using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 

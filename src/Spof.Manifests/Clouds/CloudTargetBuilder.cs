@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 
@@ -153,7 +153,7 @@ internal sealed partial class CloudTargetBuilder
         let clusterId = _components[member.Key.GetComponents().First()].Id
         select new HostNameDeclaration
         {
-            Id = $"{clusterId}#{member.Value}",
+            Id = ChildId.Format(clusterId, member.Value),
             Name = member.Value,
             Scope = NameScope,
             OtherNames = [member.Value + CloudContainerMapper.ClusterHostSuffix],
@@ -295,7 +295,7 @@ internal sealed partial class CloudTargetBuilder
                 var idSuffix = destinations.Count > 1 ? " to " + destination.Description : match.Key.Host + match.Key.Path;
                 yield return new RouteDeclaration
                 {
-                    Id = _ids.Reserve($"{_components[proxy].Id}#{idSuffix}"),
+                    Id = _ids.Reserve(ChildId.Format(_components[proxy].Id, idSuffix)),
                     ProxyWorkloadId = _components[proxy].Id,
                     Host = match.Key.Host,
                     Path = match.Key.Path,

@@ -1,4 +1,4 @@
-using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 
@@ -69,7 +69,7 @@ internal sealed record ClusterNodePool(CatalogResource NodeComponent, ImmutableA
         );
         var resource = new CloudResource(
             $"{parent.Key}#{name}",
-            $"{parent.Id}#{name}",
+            ChildId.Format(parent.Id, name),
             "NodePool",
             $"{cluster.DisplayName}-{name}",
             pool.At ?? facts["instances"].At ?? parent.At,

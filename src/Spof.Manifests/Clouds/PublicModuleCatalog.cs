@@ -1,7 +1,7 @@
 using System.IO.Enumeration;
 using System.Text.RegularExpressions;
 using Spof.Manifests.Clouds.Arm;
-using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Clouds.Terraform;
 
 namespace Spof.Manifests.Clouds;

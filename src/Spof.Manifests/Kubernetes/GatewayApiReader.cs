@@ -49,7 +49,7 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
                     routes.Add(
                         new RouteDeclaration
                         {
-                            Id = IngressReader.ReserveUniqueId(ids, $"{route.Id}#{hostPrefix}{path ?? "*"}"),
+                            Id = IngressReader.ReserveUniqueId(ids, ChildId.Format(route.Id, hostPrefix + (path ?? "*"))),
                             ListenPort = gateways.Select(g => FindListenerPort(route, g)).FirstOrDefault(p => p is not null),
                             Host = host,
                             Path = path,

@@ -116,7 +116,7 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
             routes.Add(
                 new RouteDeclaration
                 {
-                    Id = ReserveUniqueId(ids, $"{ingress.Id}#{location}"),
+                    Id = ReserveUniqueId(ids, ChildId.Format(ingress.Id, location)),
                     ProxyWorkloadId = controllerId,
                     IngressClass = controllers.GetIngressClass(ingress) ?? "",
                     Host = host,

@@ -47,7 +47,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             plainFilesByIsUnused[true]
                 .Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay includes it", GapKind.Note))
         );
-        var environments = new EnvironmentFileFilter([.. plainFilesByIsUnused[false]], reading.Environment);
+        var environments = new OtherEnvironmentManifestFilter([.. plainFilesByIsUnused[false]], reading.Environment);
         var byEnvironment = plainFilesByIsUnused[false]
             .ToLookup(f => environments.FindExcludedEnvironment(f.Path), StringComparer.Ordinal);
         var files = byEnvironment[null].ToLookup(f => GetTestOrExampleFolder(f.Path, reading), StringComparer.Ordinal);

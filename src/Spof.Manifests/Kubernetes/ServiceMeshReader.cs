@@ -147,7 +147,7 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
             Routes.Add(
                 new RouteDeclaration
                 {
-                    Id = IngressReader.ReserveUniqueId(_routeIds, $"{profile.Id}#{path}"),
+                    Id = IngressReader.ReserveUniqueId(_routeIds, ChildId.Format(profile.Id, path)),
                     Path = path,
                     At = profile.ToEvidence(),
                     InterceptedNameId = service.Id,
@@ -219,7 +219,7 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                 Routes.Add(
                     new RouteDeclaration
                     {
-                        Id = IngressReader.ReserveUniqueId(_routeIds, $"{service.Id}#{redactedPath}"),
+                        Id = IngressReader.ReserveUniqueId(_routeIds, ChildId.Format(service.Id, redactedPath)),
                         Host = publicHost,
                         Path = redactedPath,
                         RewrittenPathPrefix = rule.Find("rewrite", "uri")?.Text,

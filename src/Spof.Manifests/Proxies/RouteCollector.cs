@@ -98,7 +98,7 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         {
             var location = shortIds.Contains(draft.ShortLocation) ? draft.ShortLocation : draft.LongLocation;
             var count = taken[location] = taken.GetValueOrDefault(location) + 1;
-            var id = Source.WorkloadId + "#" + location + (count == 1 ? "" : "~" + count);
+            var id = ChildId.Format(Source.WorkloadId, location + (count == 1 ? "" : "~" + count));
             routes.Add(
                 new RouteDeclaration
                 {

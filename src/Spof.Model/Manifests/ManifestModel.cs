@@ -49,7 +49,7 @@ public sealed record TargetDeclaration
     public TargetKind? Platform { get; init; }
 
     /// <summary>True for infrastructure as code.</summary>
-    public bool IsCloud => Kind is TargetKind.Terraform or TargetKind.CloudFormation or TargetKind.Arm;
+    public bool IsCloud => Kind.IsCloud;
 
     /// <summary>The environment of the target if it differs from the scanned environment; otherwise null.</summary>
     public string? OtherEnvironment { get; init; }

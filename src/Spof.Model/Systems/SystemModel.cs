@@ -67,7 +67,7 @@ public sealed record SystemModel
     /// <summary>True if an analyzed target describes how the system runs in production.</summary>
     [JsonIgnore]
     public bool HasProductionDeployment =>
-        Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null, IsUnpublished: false });
+        Targets.Any(t => t is { Role: TargetRole.Judged, Kind.HasManifests: true, StandsInFor: null, IsUnpublished: false });
 
     /// <summary>The total coverage of the analyzed targets (all targets if none is analyzed), including unread inputs.</summary>
     public Coverage Coverage

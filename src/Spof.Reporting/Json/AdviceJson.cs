@@ -9,7 +9,7 @@ public sealed class AdviceJson(string unit)
     private readonly List<JsonObject> _targets = [];
 
     /// <summary>Adds the advice for one target.</summary>
-    /// <param name="target">The target.</param>
+    /// <param name="target">The analyzed deployment.</param>
     /// <param name="advice">The changes to list, the best first.</param>
     /// <param name="plan">The changes to make within a budget; null if no budget was given.</param>
     public void Add(DeploymentTarget target, IEnumerable<Advice> advice, AdvicePlan? plan) =>

@@ -4,7 +4,7 @@ namespace Spof.Reporting;
 
 /// <summary>Writes the output of <c>spof advise</c>: the recommended changes to a target, in order of priority.</summary>
 /// <param name="output">The writer to write to.</param>
-/// <param name="target">The target.</param>
+/// <param name="target">The analyzed deployment.</param>
 /// <param name="unit">The name of the unit of the costs.</param>
 /// <param name="commands">The builder of the suggested follow-up commands.</param>
 /// <param name="screen">The width and color support of the terminal.</param>

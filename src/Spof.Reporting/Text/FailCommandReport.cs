@@ -4,7 +4,7 @@ namespace Spof.Reporting;
 
 /// <summary>Writes the result of <c>spof fail</c> for one target, with one line for each service and state.</summary>
 /// <param name="output">The writer to write to.</param>
-/// <param name="target">The target.</param>
+/// <param name="target">The analyzed deployment.</param>
 /// <param name="result">The simulated failure.</param>
 /// <param name="screen">The width and color support of the terminal.</param>
 /// <param name="ownership">In a merged system, the owners of the components; otherwise null.</param>

@@ -75,7 +75,7 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
             return [Phrases.FormatCount(_system.Repositories.Length, "repository", "repositories")];
         }
 
-        string[] sources = [.. _analyzed.Where(t => t.Kind != TargetKind.Code).Select(GetSource).Distinct()];
+        string[] sources = [.. _analyzed.Where(t => t.Kind.HasManifests).Select(GetSource).Distinct()];
         return sources.Length > 0 ? sources : [Phrases.FormatCount(_system.Projects.Length, "project", "projects")];
     }
 

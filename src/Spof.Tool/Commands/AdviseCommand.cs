@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Spof.Analysis;
-using Spof.Analysis.Advising;
+using Spof.Analysis.Recommendations;
 using Spof.Tool.Settings;
 
 namespace Spof.Tool.Commands;

@@ -144,7 +144,7 @@ internal static class QualityGate
     {
         if (assessment.System.AnalyzedTargets.FirstOrDefault(t => t.StandsInFor is not null) is { } local)
         {
-            var form = local.Kind == TargetKind.Aspire ? "AppHost" : "Compose files";
+            var form = local.Kind.IsApplicationModel ? "AppHost" : "Compose files";
             return $"inconclusive: {local.StandsInFor} was not read (use --target to treat the {form} as production)";
         }
 

@@ -1,4 +1,4 @@
-using Spof.Analysis.Advising;
+using Spof.Analysis.Recommendations;
 using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;

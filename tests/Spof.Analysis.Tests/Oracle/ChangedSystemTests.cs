@@ -1,7 +1,7 @@
-using Spof.Analysis.Advising;
 using Spof.Analysis.Availability;
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Recommendations;
 using Spof.Model;
 
 namespace Spof.Analysis.Tests.Oracle;

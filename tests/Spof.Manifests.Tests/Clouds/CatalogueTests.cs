@@ -1,4 +1,4 @@
-using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Tests.Scanning;
 using Spof.Model;
 

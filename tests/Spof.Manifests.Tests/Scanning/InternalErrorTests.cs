@@ -25,7 +25,7 @@ public sealed class InternalErrorTests
         var gap = Assert.Single(model.Gaps);
         Assert.Equal(new SourcePosition("bad.fake", 1), gap.At);
         Assert.Equal(
-            "Internal error while detecting the file format (FormatException in InternalErrorTests.Claims). Please report it.",
+            "Internal error while detecting the file format (FormatException in InternalErrorTests.CanRead). Please report it.",
             gap.Reason
         );
         Assert.True(gap is { IsInternalError: true, IsError: true });

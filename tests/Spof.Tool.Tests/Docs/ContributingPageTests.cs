@@ -8,7 +8,7 @@ public sealed partial class ContributingPageTests
     private static readonly string Page = File.ReadAllText(Path.Combine(Repository.Root, "CONTRIBUTING.md"));
 
     [Theory]
-    [InlineData("Adding a rule", "src/SpofAnalyzers/Rules/Catalogue/RuleCatalog.cs")]
+    [InlineData("Adding a rule", "src/SpofAnalyzers/Rules/Catalog/RuleCatalog.cs")]
     [InlineData("Adding a library", "src/SpofAnalyzers/Models")]
     [InlineData("Adding a manifest format", "src/Spof.Manifests/Scanning/ManifestFormats.cs")]
     [InlineData("Adding an output", "src/Spof.Tool/Output/OutputTarget.cs")]

@@ -84,6 +84,6 @@ public sealed partial class CatalogueSchemaTests
     [GeneratedRegex("""(?:fields\.Get\w*\(|\(fields, )"(\w+)["]""")]
     private static partial Regex GetPropertyReadRegex();
 
-    [GeneratedRegex("""Row\(\s*new\("(\w+)["]""")]
+    [GeneratedRegex("""Register\(\s*new\("(\w+)["]""")]
     private static partial Regex GetServerRowRegex();
 }

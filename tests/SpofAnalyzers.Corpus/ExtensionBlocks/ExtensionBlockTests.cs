@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
-using SpofAnalyzers.Corpus.Places;
+using SpofAnalyzers.Corpus.PublicExamples;
 using SpofAnalyzers.Corpus.State;
 using SpofAnalyzers.Tests.Harness;
 

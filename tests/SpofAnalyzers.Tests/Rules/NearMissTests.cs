@@ -89,6 +89,19 @@ public sealed class NearMissTests
             $"builder.Services.AddDbContext<DbContext>(o => o.[|UseNpgsql|](builder.Configuration[\"Shop\"] ?? \"Host={host};Database=shop\"));"
         );
 
+    [Fact]
+    public async Task A_generated_code_in_the_memory_cache_is_tier_A()
+    {
+        var found = await new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4001" }.RunAsync(
+            """
+            using Microsoft.Extensions.Caching.Memory;
+            var builder = WebApplication.CreateBuilder(args);
+            class Codes(IMemoryCache cache) { public void Issue(string user) { var code = Guid.NewGuid().ToString(); cache.Set(user, code); } }
+            """
+        );
+        Assert.Equal("A", Assert.Single(found).Properties["stateTier"]);
+    }
+
     private static Task VerifyAsync(string rule, bool isReported, string types) =>
         new RuleTest
         {

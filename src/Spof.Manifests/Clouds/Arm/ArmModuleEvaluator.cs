@@ -213,7 +213,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
     private static Value PickZones(Value region, Value[] optionalArguments)
     {
         var requestedCount = optionalArguments is [{ Data: 2L or 3L } requested, ..] ? requested.AsInt32 : 1;
-        var count = Catalogue.ResourceCatalog.HasZones(region) ? requestedCount : 0;
+        var count = Catalog.ResourceCatalog.HasZones(region) ? requestedCount : 0;
         return Value.CreateList(Enumerable.Range(1, count).Select(zone => $"{zone}"));
     }
 

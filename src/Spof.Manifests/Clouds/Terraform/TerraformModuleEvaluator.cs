@@ -455,13 +455,13 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
             Symbols.GetOrCreateUnknown(GetResourceKey($"{address}.{name}"), reason)
         );
         if (
-            Catalogue.ResourceCatalog.EntriesByType.ContainsKey(type)
+            Catalog.ResourceCatalog.EntriesByType.ContainsKey(type)
             && IdentifyingArgumentNames.Select(name => body[name]?.Text).FirstOrDefault(name => name is not null)
                 is { } resourceName
         )
         {
             body.FallbackResolver = name =>
-                Symbols.GetResourceAttribute(Catalogue.CloudResourceIndex.CreateNameKey(type, resourceName), name, reason);
+                Symbols.GetResourceAttribute(Catalog.CloudResourceIndex.CreateNameKey(type, resourceName), name, reason);
         }
 
         AddOfflineDataSourceAttributes(block, body, provider);

@@ -180,7 +180,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         var changed = deployment
             .Resources.Where(r =>
                 r is { MustMatchPlan: true, ExistenceUncertainty: null }
-                && Catalogue.ResourceCatalog.EntriesByType.ContainsKey(r.Type)
+                && Catalog.ResourceCatalog.EntriesByType.ContainsKey(r.Type)
             )
             .FirstOrDefault(r =>
                 !plannedBlocks.Contains(GetInstanceIndexRegex().Replace(r.Key, ""))
@@ -196,7 +196,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     {
         var parts = configured["resources"]
             .Items.Where(r =>
-                r["mode"].Text == "managed" && Catalogue.ResourceCatalog.EntriesByType.ContainsKey(r["type"].AsString)
+                r["mode"].Text == "managed" && Catalog.ResourceCatalog.EntriesByType.ContainsKey(r["type"].AsString)
             )
             .Select(r => (Address: $"resource.{r["address"].Text}", Part: r))
             .Concat(configured["module_calls"].Entries.Select(call => ($"module.{call.Key}", call.Value)));

@@ -413,7 +413,7 @@ internal sealed class TerraformSources
         EvaluationContext evaluation
     )
     {
-        var components = new Catalogue.CloudResourceIndex(resources, evaluation).Resources.Where(r => r.Kind is not null);
+        var components = new Catalog.CloudResourceIndex(resources, evaluation).Resources.Where(r => r.Kind is not null);
         return
         [
             .. components.Select(r => (r.Resource.Key, r.Resource.At, new CloudRedundancy(r, evaluation.Symbols).ComparisonKey)),

@@ -1,8 +1,8 @@
-// Makes elements. Every text goes in as text, so that no scanned name can become markup.
+// Helpers that create DOM elements. Strings are always inserted as text nodes, so a scanned name cannot inject markup.
 
-const byId = id => document.getElementById(id);
+const getById = id => document.getElementById(id);
 
-function fill(element, attributes, children) {
+function populateElement(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === 'function') element.addEventListener(name, value);
     else if (value !== undefined) element.setAttribute(name, value);
@@ -11,17 +11,20 @@ function fill(element, attributes, children) {
   return element;
 }
 
-/** `h('p.lead', { id: 'x' }, 'text')`; the attributes may be left out, and a function among them listens. */
+/**
+ * Creates an HTML element, for example `h('p.lead', { id: 'x' }, 'text')`. The attributes are optional. An attribute whose
+ * value is a function is added as an event listener.
+ */
 function h(selector, ...rest) {
   const [tag, ...classes] = selector.split('.');
   const attributes = rest[0]?.constructor === Object ? rest.shift() : {};
-  return fill(document.createElement(tag), { class: classes.join(' ') || undefined, ...attributes }, rest);
+  return populateElement(document.createElement(tag), { class: classes.join(' ') || undefined, ...attributes }, rest);
 }
 
-const svg = (tag, attributes, ...children) => fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+const createSvgElement = (tag, attributes, ...children) => populateElement(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
 
-/** The key brings the focus back after the page is drawn anew. */
-const button = (key, label, click, attributes = {}) => h('button', { type: 'button', 'data-key': key, click, ...attributes }, label);
+/** Creates a button. The key is used to restore the focus after the page is rendered again. */
+const createButton = (key, label, click, attributes = {}) => h('button', { type: 'button', 'data-key': key, click, ...attributes }, label);
 
 const ICONS = {
   workload: 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5l8-4.5M12 12v9',
@@ -36,18 +39,18 @@ const ICONS = {
 };
 const DRAWN_AS = { objectstore: 'database', searchengine: 'database', volume: 'database', loadbalancer: 'gateway', dns: 'gateway', network: 'gateway', identityprovider: 'secretstore' };
 
-const icon = kind => svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': true }, svg('path', { d: ICONS[DRAWN_AS[kind] ?? kind] ?? ICONS.node }));
+const createIcon = kind => createSvgElement('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': true }, createSvgElement('path', { d: ICONS[DRAWN_AS[kind] ?? kind] ?? ICONS.node }));
 
-/** Returns a name that can wrap after its separators, and so need not break within a word. */
-const breakable = name => name.split(/(?<=[._/:])|(?<=[a-z]{3})(?=[A-Z])/).flatMap((word, i) => i ? [h('wbr'), word] : [word]);
+/** Inserts line break opportunities after the separators in a name, so that it does not wrap within a word. */
+const addWordBreaks = name => name.split(/(?<=[._/:])|(?<=[a-z]{3})(?=[A-Z])/).flatMap((word, i) => i ? [h('wbr'), word] : [word]);
 
-/** A state by shape, word and colour. */
-const mark = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
+/** Creates a badge that shows a state by shape, label and color. */
+const createBadge = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
 
-/** The first items, and a button that adds as many again. */
-function paged(container, items, draw, size) {
+/** Appends the first `size` items to the container, and returns a button that appends the next page. */
+function appendPaged(container, items, draw, size) {
   let shown = 0;
-  const more = button(undefined, '', () => show(Math.max(size, 50)), { class: 'more' });
+  const more = createButton(undefined, '', () => show(Math.max(size, 50)), { class: 'more' });
   function show(count) {
     container.append(...items.slice(shown, shown += count).map(draw));
     more.textContent = `${items.length - shown} more`;
@@ -57,11 +60,11 @@ function paged(container, items, draw, size) {
   return more;
 }
 
-const pagedList = (selector, items, draw, size) => (list => [list, paged(list, items, draw, size)])(h(selector));
+const createPagedList = (selector, items, draw, size) => (list => [list, appendPaged(list, items, draw, size)])(h(selector));
 
-function table({ title, note, head, rows }, size) {
+function createTable({ title, note, head, rows }, size) {
   const body = h('tbody');
-  const more = paged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, i ? cell : breakable(cell)))), size);
+  const more = appendPaged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, i ? cell : addWordBreaks(cell)))), size);
   return h('section.sheet', h('h2', title), h('p.faint', note),
     rows.length ? [h('table', h('thead', h('tr', head.map(name => h('th', { scope: 'col' }, name)))), body), more] : h('p', 'Nothing to list.'));
 }

@@ -1,17 +1,17 @@
-// Follows losses through a FailureSimulationModel, as FailureSimulator does. A test compares the two on random systems.
+// Propagates failures through a FailureSimulationModel, as FailureSimulator does. A test compares the two on random systems.
 
 const UP = 0, DEGRADED = 1, NOT_KNOWN = 2, MAY_STOP = 3, STOPPED = 4;
 const READ = 0, WRITE = 1, START = 2;
 const NEVER = 2 ** 31 - 1, EVERY_INSTANCE = NEVER >> 2;
 const STATE_OF_WALK = [STOPPED, MAY_STOP, DEGRADED];
 
-/** One graph of functions. */
+/** Propagates failures through one dependency graph. Each node is a function that a component provides. */
 class Walk {
   constructor(walk, lists) {
     for (const name in walk) this[name] = lists[walk[name]];
     this.functionsOf = Map.groupBy(this.componentOf.keys(), f => this.componentOf[f]);
     this.downAnyway = [...this.threshold.keys()].filter(f => this.threshold[f] <= 0);
-    // A need is a gate with a threshold of one.
+    // A direct dependency acts as a gate with a threshold of one.
     this.users = this.componentOf.map(() => []);
     this.componentOf.forEach((_, owner) => {
       for (let n = this.needStart[owner]; n < this.needStart[owner + 1]; n++) this.users[this.needChild[n]].push(owner, -1);
@@ -21,33 +21,39 @@ class Walk {
     });
   }
 
-  /** For a component, the round in which it falls in this mode; -1 where it stands. */
+  /**
+   * Propagates the failures. In the result, `getRound` returns the round in which a component fails in this mode, or -1 if
+   * it stays up.
+   */
   run(mode, instances, isDown) {
-    // Most modes of most systems share their graphs.
-    if (this.last?.instances !== instances || this.last.isDown !== isDown || this.last.count !== isDown.size) this.last = { instances, isDown, count: isDown.size, ...this.#follow(instances, isDown) };
+    // Reuse the previous result if possible, because the modes of most systems share their graphs.
+    if (this.last?.instances !== instances || this.last.isDown !== isDown || this.last.count !== isDown.size) this.last = { instances, isDown, count: isDown.size, ...this.#propagate(instances, isDown) };
     const { rounds, fallen } = this.last;
     return {
-      fallen: () => fallen.map(f => this.componentOf[f]),
-      roundOf: component => component < 0 ? -1 : rounds[mode === READ ? component : this.primaryOf[component]],
-      touches: component => rounds[component] >= 0 || rounds[this.primaryOf[component]] >= 0,
+      getFailed: () => fallen.map(f => this.componentOf[f]),
+      getRound: component => {
+        if (component < 0) return -1;
+        return rounds[mode === READ ? component : this.primaryOf[component]];
+      },
+      isAffected: component => rounds[component] >= 0 || rounds[this.primaryOf[component]] >= 0,
     };
   }
 
-  #follow(instances, isDown) {
+  #propagate(instances, isDown) {
     const rounds = new Int32Array(this.users.length).fill(-1), gatesDown = new Int32Array(this.gateThreshold.length), fallen = [];
-    const fall = (f, round) => {
+    const markFailed = (f, round) => {
       if (rounds[f] < 0) {
         rounds[f] = round;
         fallen.push(f);
       }
     };
-    this.downAnyway.forEach(f => fall(f, 0));
-    isDown.forEach(component => this.functionsOf.get(component).forEach(f => fall(f, 0)));
-    instances.forEach((lost, component) => this.functionsOf.get(component).forEach(f => lost >= this.threshold[f] && fall(f, 0)));
+    this.downAnyway.forEach(f => markFailed(f, 0));
+    isDown.forEach(component => this.functionsOf.get(component).forEach(f => markFailed(f, 0)));
+    instances.forEach((lost, component) => this.functionsOf.get(component).forEach(f => lost >= this.threshold[f] && markFailed(f, 0)));
     for (const f of fallen) {
       for (let users = this.users[f], u = 0; u < users.length; u += 2) {
         const gate = users[u + 1];
-        if (gate < 0 || ++gatesDown[gate] === this.gateThreshold[gate]) fall(users[u], rounds[f] + 1);
+        if (gate < 0 || ++gatesDown[gate] === this.gateThreshold[gate]) markFailed(users[u], rounds[f] + 1);
       }
     }
     return { rounds, fallen };
@@ -62,36 +68,36 @@ class Simulation {
     this.positions = new Map(model.components.map((id, position) => [id, position]));
   }
 
-  /** `losses` maps ids of components and domains to the instances that go; 0 for all. */
+  /** Simulates a failure. `losses` maps component and domain IDs to the number of failed instances, where 0 means all. */
   lose(losses) {
-    const { model } = this, instances = this.#instancesLost(losses);
-    const [certain = new Set(), perhaps = []] = model.loads.map(load => this.#overloaded(load, instances));
+    const { model } = this, instances = this.#countFailedInstances(losses);
+    const [certain = new Set(), perhaps = []] = model.loads.map(load => this.#findOverloaded(load, instances));
     const overloaded = new Set([...certain, ...perhaps]);
     const possible = new Set([...overloaded, ...model.held.filter(held => held.holders.some(holder => instances.has(holder))).map(held => held.component)]);
-    const runs = model.walks.map((walks, mode) => walks.map((walk, w) => this.#walk(walk).run(mode, instances, STATE_OF_WALK[w] === MAY_STOP ? possible : certain)));
-    const fall = (component, mode) => {
-      const w = runs[mode].findIndex(run => run.roundOf(component) >= 0);
-      return w < 0 ? { state: UP, round: 0 } : { state: STATE_OF_WALK[w], round: runs[mode][w].roundOf(component) };
+    const runs = model.walks.map((walks, mode) => walks.map((walk, w) => this.#getWalk(walk).run(mode, instances, STATE_OF_WALK[w] === MAY_STOP ? possible : certain)));
+    const getModeFailure = (component, mode) => {
+      const w = runs[mode].findIndex(run => run.getRound(component) >= 0);
+      return w < 0 ? { state: UP, round: 0 } : { state: STATE_OF_WALK[w], round: runs[mode][w].getRound(component) };
     };
-    const isOpen = model.unreached.some(id => losses.has(id)) ? () => true : this.#open(instances, possible, runs);
-    const statesOf = component => [READ, WRITE, START].map(mode => Math.max(fall(component, mode).state, isOpen(component) ? NOT_KNOWN : UP));
+    const isUnknown = model.unreached.some(id => losses.has(id)) ? () => true : this.#createUnknownPredicate(instances, possible, runs);
+    const getStates = component => [READ, WRITE, START].map(mode => Math.max(getModeFailure(component, mode).state, isUnknown(component) ? NOT_KNOWN : UP));
     return {
       instances,
       overloaded,
-      touched: () => new Set([...instances.keys(), ...runs[READ].concat(runs[WRITE]).flatMap(run => run.fallen())]),
-      statesOf,
-      entryPoints: model.entryPoints.map(statesOf),
-      fallOf: component => [fall(component, READ), fall(component, WRITE)].sort((a, b) => b.state - a.state || a.round - b.round)[0],
+      getAffected: () => new Set([...instances.keys(), ...runs[READ].concat(runs[WRITE]).flatMap(run => run.getFailed())]),
+      getStates,
+      entryPoints: model.entryPoints.map(getStates),
+      getFailure: component => [getModeFailure(component, READ), getModeFailure(component, WRITE)].sort((a, b) => b.state - a.state || a.round - b.round)[0],
     };
   }
 
-  #walk(walk) {
+  #getWalk(walk) {
     const key = Object.values(walk).join();
     if (!this.#walks.has(key)) this.#walks.set(key, new Walk(walk, this.model.lists));
     return this.#walks.get(key);
   }
 
-  #instancesLost(losses) {
+  #countFailedInstances(losses) {
     const { model } = this, instances = new Map();
     const isLost = domain => domain >= 0 && (losses.has(model.domains[domain]) || isLost(model.domainParents[domain]));
     const lostDomains = model.domains.map((_, domain) => isLost(domain));
@@ -106,11 +112,11 @@ class Simulation {
     return instances;
   }
 
-  /** What gets more load than is left of it can take, until nothing more falls. */
-  #overloaded(load, instances) {
+  /** Returns the components whose load exceeds their remaining capacity. Repeats until no further component is overloaded. */
+  #findOverloaded(load, instances) {
     for (const overloaded = new Set(); ;) {
-      const runs = load.walks.map((walk, mode) => this.#walk(walk).run(mode, instances, overloaded));
-      const isDown = component => runs.every(run => run.roundOf(component) >= 0);
+      const runs = load.walks.map((walk, mode) => this.#getWalk(walk).run(mode, instances, overloaded));
+      const isDown = component => runs.every(run => run.getRound(component) >= 0);
       const next = load.groups.filter(group => {
         const carriers = Math.min(group.carriers, group.instances - (instances.get(group.component) ?? 0));
         if (carriers <= 0 || isDown(group.component)) return false;
@@ -122,19 +128,19 @@ class Simulation {
     }
   }
 
-  /** Returns whether a component would be down if each unresolved address led to something that is down. */
-  #open(instances, overloaded, runs) {
+  /** Returns a predicate that is true for a component that is down only if unresolved addresses refer to failed components. */
+  #createUnknownPredicate(instances, overloaded, runs) {
     const { open, walks } = this.model, w = STATE_OF_WALK.indexOf(MAY_STOP);
     const worst = [READ, WRITE].map(mode => {
       for (let run = runs[mode][w], known = 0; ;) {
-        const ends = open.ends.map(components => components.filter(run.touches));
+        const ends = open.ends.map(components => components.filter(run.isAffected));
         const calls = [...open.callers.keys()].filter(call => ends[open.kinds[call]].some(end => open.programs[end] !== open.programs[open.callers[call]]));
         if (calls.length === known) return run;
         known = calls.length;
-        run = this.#walk(walks[mode][w]).run(mode, instances, new Set([...overloaded, ...calls.map(call => open.callers[call])]));
+        run = this.#getWalk(walks[mode][w]).run(mode, instances, new Set([...overloaded, ...calls.map(call => open.callers[call])]));
       }
     });
-    const isDown = (some, component) => some.some(run => run.roundOf(component) >= 0);
+    const isDown = (some, component) => some.some(run => run.getRound(component) >= 0);
     return component => isDown(worst, component) && !isDown([runs[READ][w], runs[WRITE][w]], component);
   }
 }

@@ -36,7 +36,7 @@ internal static class CacheRegistrationAnalysis
     public static bool MayHaveSharedCache(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.HasCallWithName(IsSharedCacheMethodName, context, cancellationToken)
         || context.Compilation.SyntaxTrees.Any(t =>
-            IsImplementedOrRegistered("IDistributedCache", t, cancellationToken)
+            IsImplementedOrRegistered(DistributedCaches.InterfaceName, t, cancellationToken)
             || IsImplementedOrRegistered("ISessionStore", t, cancellationToken)
         )
         || HostSetupMethods
@@ -44,7 +44,7 @@ internal static class CacheRegistrationAnalysis
             .MayConfigureElsewhere(
                 ["Caching", "Cache"],
                 [
-                    "IDistributedCache",
+                    DistributedCaches.InterfaceName,
                     "ISessionStore",
                     "AddStackExchangeRedisCache",
                     "AddDistributedSqlServerCache",
@@ -155,5 +155,5 @@ internal static class CacheRegistrationAnalysis
     }
 
     private static bool IsDistributedCacheCall(IInvocationOperation call) =>
-        call.GetReceiver()?.UnwrapConversions().Type?.Name == "IDistributedCache";
+        call.GetReceiver()?.UnwrapConversions().Type?.Name == DistributedCaches.InterfaceName;
 }

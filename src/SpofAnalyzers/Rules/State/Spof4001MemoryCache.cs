@@ -18,16 +18,18 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            operation is not IInvocationOperation call
-            || !IsMemoryCacheSet(call)
-            || context.Options.MinReportedStateTier == StateTier.A
-        )
+        if (operation is not IInvocationOperation call || !IsMemoryCacheSet(call))
         {
             return null;
         }
 
         var isUnrecoverable = IsUnrecoverableEntry(call, context, cancellationToken);
+        var tier = isUnrecoverable ? StateTier.A : StateTier.B;
+        if (tier > context.Options.MinReportedStateTier)
+        {
+            return null;
+        }
+
         var storedValue = isUnrecoverable
             ? call.Arguments.FindArgument("value")?.UnwrapConversionsAndAwaits()
             : GetCachedParameter(call);
@@ -72,7 +74,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "inProcessState")
                 .Add("stateShape", "map")
-                .Add("stateTier", "B"),
+                .Add("stateTier", tier.ToString()),
         };
     }
 

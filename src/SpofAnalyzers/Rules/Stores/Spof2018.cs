@@ -20,7 +20,7 @@ internal sealed class Spof2018() : OperationRule(Rule)
         "A cache in front of a data store is an additional single point of failure unless its failures are treated as cache misses."
     );
 
-    private static readonly string[] CacheInterfaceNames = ["IDistributedCache", "IDatabase", "IDatabaseAsync"];
+    private static readonly string[] CacheInterfaceNames = [DistributedCaches.InterfaceName, "IDatabase", "IDatabaseAsync"];
     private static readonly string[] CacheWriteVerbs = ["Set", "StringSet", "HashSet"];
 
     public override IReadOnlyList<string> TriggerAssemblies =>

@@ -1,0 +1,170 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Graphs;
+using Spof.Analysis.Scenarios;
+
+namespace Spof.Analysis.CommonCauses;
+
+/// <summary>
+/// Computes the effect of each common-cause failure: a failure domain, a third party, a shared image or configuration, or the
+/// loss of a store's data.
+/// </summary>
+internal sealed class CommonCauseAnalysis
+{
+    private readonly TargetIndex _index;
+    private readonly ImmutableArray<EntryPoint> _entryPoints;
+    private readonly (ImmutableArray<OperationMode> Modes, ModeSimulation Scenario)[] _scenarios;
+
+    /// <summary>Caches results by component, because most images, configurations and data affect only one component.</summary>
+    private readonly Dictionary<int, CommonCauseFailure> _resultByComponent = [];
+
+    private CommonCauseAnalysis(TargetIndex index)
+    {
+        _index = index;
+        _entryPoints = index.Target.EntryPoints;
+        _scenarios = index.AreReadAndWriteEquivalent
+            ? [(Modes.Serving, new ModeSimulation(index, OperationMode.Read))]
+            : [.. Modes.Serving.Select(m => (ImmutableArray.Create(m), new ModeSimulation(index, m)))];
+    }
+
+    /// <summary>Returns one result for each common-cause failure, by cause and then by most entry points down.</summary>
+    public static ImmutableArray<CommonCauseFailure> Analyze(TargetIndex index)
+    {
+        var analysis = new CommonCauseAnalysis(index);
+        return
+        [
+            .. analysis
+                .AnalyzeDomains()
+                .Concat(analysis.AnalyzeThirdParties())
+                .Concat(analysis.AnalyzeSharedArtifacts())
+                .Concat(analysis.AnalyzeDataLoss())
+                .OrderBy(l => ((int)l.Cause, -l.Stops.Length, -l.MayStop.Length))
+                .ThenBy(l => l.NodeId, StringComparer.Ordinal),
+        ];
+    }
+
+    private IEnumerable<CommonCauseFailure> AnalyzeDomains()
+    {
+        foreach (var domain in _index.Target.Domains)
+        {
+            var number = _index.Domains.IndexOf(domain.Id);
+            if (_index.GetComponentsInDomain(number) is { Count: > 0 } inside)
+            {
+                yield return Simulate((CommonFailureCause)domain.Kind, domain.Id, domain.Name, graph =>
+                    GetFunctionsFailingWithDomain(graph, number, inside)
+                );
+            }
+        }
+    }
+
+    private IEnumerable<CommonCauseFailure> AnalyzeThirdParties() =>
+        from c in FindFallibleComponents(Redundancy.IsThirdParty)
+        select SimulateComponentFailure(CommonFailureCause.ThirdParty, _index.Components[c].Id, _index.Components[c].Name, [c]);
+
+    /// <summary>Analyzes bad deployments of shared images and configurations, which affect all instances at once.</summary>
+    private IEnumerable<CommonCauseFailure> AnalyzeSharedArtifacts() =>
+        from part in FindFallibleComponents(_ => true)
+            .SelectMany(c => _index.Components[c].SharedParts, (c, part) => (Component: c, Part: part))
+        group part by part.Part.Id into users
+        select SimulateComponentFailure(
+            CommonFailureCause.BadDeployment,
+            users.Key,
+            users.First().Part.Name,
+            [.. users.Select(u => u.Component)]
+        );
+
+    private IEnumerable<CommonCauseFailure> AnalyzeDataLoss() =>
+        from c in FindFallibleComponents(HasDurableData)
+        select SimulateComponentFailure(CommonFailureCause.DataLoss, _index.Components[c].Id, _index.Components[c].Name, [c]);
+
+    /// <summary>Returns true for stores other than caches and coordination services, which can rebuild their data.</summary>
+    private static bool HasDurableData(Component component) =>
+        component.Kind.IsStore() && component.Kind is not (ComponentKind.Cache or ComponentKind.Coordination);
+
+    private IEnumerable<int> FindFallibleComponents(Func<Component, bool> predicate) =>
+        Enumerable.Range(0, _index.Components.Length).Where(c => _index.Components[c].CanFail && predicate(_index.Components[c]));
+
+    private CommonCauseFailure SimulateComponentFailure(CommonFailureCause cause, string id, string name, int[] components)
+    {
+        if (components is [var only])
+        {
+            return (_resultByComponent.TryGetValue(only, out var known) ? known : _resultByComponent[only] = SimulateAll()) with
+            {
+                Cause = cause,
+                NodeId = id,
+                Name = name,
+            };
+        }
+
+        return SimulateAll();
+
+        CommonCauseFailure SimulateAll() =>
+            Simulate(cause, id, name, graph =>
+                components.Concat(components.Select(c => graph.PrimaryFunctionByComponent[c])).Distinct()
+            );
+    }
+
+    private static IEnumerable<int> GetFunctionsFailingWithDomain(
+        FunctionGraph graph,
+        int domain,
+        IEnumerable<int> componentsInDomain
+    )
+    {
+        var kind = graph.Index.Domains.GetKind(domain);
+        return componentsInDomain
+            .SelectMany(c => (int[])[c, graph.PrimaryFunctionByComponent[c]])
+            .Distinct()
+            .Where(f =>
+                LeafCutSets.GetDomainThreshold(graph, f) is var threshold
+                && threshold != Redundancy.UnreachableThreshold
+                && graph.Index.Distributions[graph.ComponentByFunction[f]].CountFailedInstances(kind, domain, -1) >= threshold
+            );
+    }
+
+    private CommonCauseFailure Simulate(
+        CommonFailureCause cause,
+        string id,
+        string name,
+        Func<FunctionGraph, IEnumerable<int>> getFailedFunctions
+    )
+    {
+        var failedComponents = new HashSet<int>();
+        var states = new Dictionary<int, EntryPointState>();
+        var stoppedModes = new HashSet<OperationMode>();
+        foreach (var (modes, scenario) in _scenarios)
+        {
+            scenario.Simulate(graph =>
+            {
+                int[] down = [.. getFailedFunctions(graph)];
+                failedComponents.UnionWith(
+                    graph.Case == AnalysisCase.BestCase ? down.Select(f => graph.ComponentByFunction[f]) : []
+                );
+                return down;
+            });
+            foreach (var (entryPoint, state) in scenario.GetAffectedEntryPoints())
+            {
+                states[entryPoint] = states.GetValueOrDefault(entryPoint) is var known && known > state ? known : state;
+                if (state == EntryPointState.Down)
+                {
+                    stoppedModes.UnionWith(modes);
+                }
+            }
+        }
+
+        return new CommonCauseFailure
+        {
+            Cause = cause,
+            NodeId = id,
+            Name = name,
+            TakesDown = [.. failedComponents.Order().Select(c => _index.Components[c].Id)],
+            Stops = GetEntryPointIds(EntryPointState.Down),
+            MayStop = GetEntryPointIds(EntryPointState.PossiblyDown),
+            Degrades = GetEntryPointIds(EntryPointState.Degraded),
+            OnlyWrites = stoppedModes.Count == 1 && stoppedModes.Contains(OperationMode.Write),
+        };
+
+        ImmutableArray<string> GetEntryPointIds(EntryPointState state) =>
+            !states.ContainsValue(state)
+                ? []
+                : [.. states.Where(s => s.Value == state).Select(s => s.Key).Order().Select(e => _entryPoints[e].Id)];
+    }
+}

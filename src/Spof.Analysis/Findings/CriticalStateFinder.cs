@@ -1,0 +1,61 @@
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Finds the critical state that the code of a component, including its libraries, keeps in memory and cannot share with a second
+/// instance.
+/// </summary>
+internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
+{
+    public const string SharedStateCaution =
+        "Until the state is shared, two instances return different results. The shared store needs a standby too.";
+
+    private readonly ILookup<string, CodeProject> _projectsById = projects.ToLookup(p => p.Id, StringComparer.Ordinal);
+    private readonly ProjectReferenceGraph _closure = new([.. projects]);
+
+    public StateHolder[] FindStateHolders(Component component)
+    {
+        CodeProject[] parts =
+        [
+            .. component.Projects.SelectMany(id => _projectsById[id]).SelectMany(_closure.GetProjectAndReferences),
+        ];
+        return
+        [
+            .. parts
+                .SelectMany(p => p.State)
+                .Where(s => s.IsCritical && (s.RegisteredBy.IsEmpty || parts.Any(p => s.RegisteredBy.Contains(p.AssemblyName))))
+                .DistinctBy(s => s.Id),
+        ];
+    }
+
+    /// <summary>Returns everything that must leave the process before a second instance can run.</summary>
+    public ScaleOutBlocker[] GetScaleOutBlockers(Component component)
+    {
+        var hasOwnVolume = component is { Kind: ComponentKind.Workload, Relocation: RelocationPolicy.WithVolume };
+        ScaleOutBlocker[] volume = hasOwnVolume ? [new("the data on its volume")] : [];
+        return
+        [
+            .. FindStateHolders(component)
+                .Select(s => new ScaleOutBlocker(s.Name))
+                .Union(component.ScaleOutBlockers)
+                .Concat(volume),
+        ];
+    }
+
+    /// <summary>Returns the step that must precede a second instance, without a period; null when there is none.</summary>
+    public string? DescribeFirstStep(Component component)
+    {
+        var names = GetScaleOutBlockers(component).ToLookup(b => b.IsTimer, b => b.Name);
+        var steps = new List<string>();
+        if (names.Contains(false))
+        {
+            steps.Add($"move {Phrases.FormatList(names[false], maxShown: 1)} to a shared store");
+        }
+
+        if (names.Contains(true))
+        {
+            steps.Add($"guard the timer of {Phrases.FormatList(names[true], maxShown: 1)} with a distributed lock");
+        }
+
+        return steps.Count == 0 ? null : Phrases.Capitalize(string.Join(" and ", steps));
+    }
+}

@@ -1,0 +1,199 @@
+using Spof.Analysis.Findings;
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Recommendations;
+
+/// <summary>Evaluates the candidate fixes for one target: their effect, their cost and the risks that remain.</summary>
+internal sealed class FixAdvisor
+{
+    /// <summary>The maximum number of single points of failure that get advice. Those with the highest rank are chosen.</summary>
+    private const int MaxAdvisedNodes = 25;
+
+    private readonly DeploymentTarget _target;
+    private readonly PriceList _prices;
+    private readonly Lazy<TargetEvaluation> _baseline;
+    private readonly SideEffectCheck _sideEffects;
+    private readonly Dictionary<string, CandidateFix> _fixes;
+
+    /// <summary>The fixable findings, by node ID.</summary>
+    private readonly ILookup<string, Finding> _findingsByNode;
+
+    /// <param name="index">The deployment to analyze.</param>
+    /// <param name="projects">All projects.</param>
+    /// <param name="findings">All findings, the most urgent first.</param>
+    /// <param name="prices">The prices of changes.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
+    public FixAdvisor(
+        TargetIndex index,
+        IEnumerable<CodeProject> projects,
+        IEnumerable<Finding> findings,
+        PriceList prices,
+        CancellationToken cancellation
+    )
+    {
+        _target = index.Target;
+        _prices = prices;
+        var catalog = new FixCatalog(index, projects);
+        var needs = new HardDependencyAnalysis(index);
+        _findingsByNode = findings
+            .Where(f => f.TargetId == _target.Id && IsFixable(f))
+            .ToLookup(f => f.NodeId, StringComparer.Ordinal);
+        var nodeIdsByConfirmation = _findingsByNode
+            .Select(l => l.Key)
+            .ToLookup(id => index.IndexOf(id) is var c && (c < 0 || needs.IsConfirmedDependency(c)));
+        string[] nodes = [.. nodeIdsByConfirmation[true]];
+        OmittedNodeCount = Math.Max(0, nodes.Length - MaxAdvisedNodes);
+        UnconfirmedDependencyNames = [.. nodeIdsByConfirmation[false].Select(id => index.Components[index.IndexOf(id)].Name)];
+        _fixes = nodes
+            .Take(MaxAdvisedNodes)
+            .SelectMany(catalog.GetFixes)
+            .DistinctBy(f => f.Id)
+            .ToDictionary(f => f.Id, StringComparer.Ordinal);
+        _sideEffects = new SideEffectCheck(index.Target, new CriticalStateFinder(projects), cancellation);
+        _baseline = new Lazy<TargetEvaluation>(() => TargetEvaluation.CreateBaseline(index, cancellation));
+    }
+
+    /// <summary>The number of single points of failure that get no advice because others are more urgent.</summary>
+    public int OmittedNodeCount { get; }
+
+    /// <summary>
+    /// The names of the single points of failure that get no advice because a configured address is the only evidence that
+    /// anything depends on them.
+    /// </summary>
+    public ImmutableArray<string> UnconfirmedDependencyNames { get; }
+
+    /// <summary>Returns true if the finding reports a certain single point of failure that a fix may remove.</summary>
+    public static bool IsFixable(Finding finding) =>
+        finding.Verdict == OutageCertainty.Certain
+        && (finding.Class is not null || finding.RuleId == "SPOF7010")
+        && finding.Nodes.IsEmpty;
+
+    /// <summary>
+    /// Returns every fix that resolves a finding and raises no new error or warning. Fixes that resolve an error or warning come
+    /// first, in the order of the findings. The rest are ordered by benefit per cost.
+    /// </summary>
+    /// <param name="existingAdvice">
+    /// Advice already computed for this target, possibly with other prices, or null to compute it now.
+    /// </param>
+    public ImmutableArray<Advice> GetAdvice(IEnumerable<Advice>? existingAdvice = null)
+    {
+        var advice = existingAdvice is null
+            ? _fixes.Values.Select(EvaluateFix).OfType<Advice>()
+            : existingAdvice.Where(a => _fixes.ContainsKey(a.Id)).Select(RecalculateCost);
+        return
+        [
+            .. advice
+                .OrderByDescending(GetRankOfResolvedFinding)
+                .ThenByDescending(a => a.Effect.WorthForCost)
+                .ThenBy(a => a.Effect.Cost)
+                .ThenByDescending(a => a.Effect.Removes.Length)
+                .ThenBy(a => a.Id, StringComparer.Ordinal),
+        ];
+    }
+
+    /// <summary>Chooses the fixes to make within a budget.</summary>
+    /// <remarks>
+    /// Runs two greedy selections, one by added benefit per cost and one by added benefit alone, and returns the better plan.
+    /// Neither has an approximation guarantee alone, but the better of the two does, provided that no fix depends on another
+    /// (J. Leskovec et al., Cost-effective outbreak detection in networks, KDD 2007).
+    /// </remarks>
+    public AdvicePlan CreatePlan(double budget, IReadOnlyCollection<Advice> advice)
+    {
+        var (byPrice, byWorth) = (
+            ChooseGreedily(budget, advice, cost => Math.Max(cost, 0.01)),
+            ChooseGreedily(budget, advice, _ => 1)
+        );
+        return byWorth.Effect.Worth > byPrice.Effect.Worth ? byWorth : byPrice;
+    }
+
+    private double GetRankOfResolvedFinding(Advice advice) =>
+        _findingsByNode[advice.NodeId].Where(f => f.Level >= FindingLevel.Warning).Select(f => f.Rank).DefaultIfEmpty().Max();
+
+    private AdvicePlan ChooseGreedily(double budget, IReadOnlyCollection<Advice> advice, Func<double, double> getCostDivisor)
+    {
+        var chosen = new List<string>();
+        var (target, effect) = (_target, new ChangeEffect());
+        var remainingIds = advice.Select(a => a.Id).ToList();
+        while (remainingIds.Count > 0)
+        {
+            var next = remainingIds
+                .Select(EvaluateFix)
+                .Where(t => t.Effect.Cost <= budget && IsImprovement(t.Effect, effect))
+                .OrderByDescending(t => GetAddedWorthPerCost(t.Effect))
+                .ThenByDescending(t => t.Effect.Removes.Length)
+                .FirstOrDefault();
+            if (next.Id is null)
+            {
+                break;
+            }
+
+            chosen.Add(next.Id);
+            remainingIds.Remove(next.Id);
+            (target, effect) = (next.Target, next.Effect);
+        }
+
+        return new AdvicePlan
+        {
+            Budget = budget,
+            Chosen = [.. chosen],
+            Effect = effect,
+        };
+
+        (string Id, DeploymentTarget Target, ChangeEffect Effect) EvaluateFix(string id)
+        {
+            var fixedTarget = _fixes[id].Apply(target);
+            var totalEffect =
+                chosen.Count == 0 ? advice.First(a => a.Id == id).Effect : ComputeEffect(fixedTarget, [.. chosen, id]);
+            return (id, fixedTarget, totalEffect);
+        }
+
+        double GetAddedWorthPerCost(ChangeEffect candidate) =>
+            (candidate.Worth - effect.Worth) / getCostDivisor(candidate.Cost - effect.Cost);
+    }
+
+    /// <summary>
+    /// Applies a fix to the model. Returns null when the fix does not resolve its finding, or raises a new one.
+    /// </summary>
+    private Advice? EvaluateFix(CandidateFix fix)
+    {
+        var changed = fix.Apply(_target);
+        var effect = ComputeEffect(changed, [fix.Id]);
+        if (!effect.Removes.Contains(fix.NodeId) || _sideEffects.HasNewFinding(changed, fix))
+        {
+            return null;
+        }
+
+        Finding[] outages = [.. _findingsByNode[fix.NodeId].Where(f => f.Modes is not [OperationMode.Start])];
+        var stopped = outages.SelectMany(f => f.Stops).ToHashSet(StringComparer.Ordinal);
+        return new()
+        {
+            Id = fix.Id,
+            Kind = fix.Kind,
+            NodeId = fix.NodeId,
+            Text = fix.Remedy.Change,
+            Caution = fix.Remedy.Caution ?? "",
+            Keeps = [.. _target.EntryPoints.Where(e => stopped.Contains(e.Id)).OrderBy(e => e.Tier).Select(e => e.Id)],
+            Services = [.. outages.SelectMany(f => f.Services).DistinctBy(s => s.ServiceId)],
+            Effect = effect,
+        };
+    }
+
+    private Advice RecalculateCost(Advice advice) =>
+        advice with
+        {
+            Effect = advice.Effect with { Cost = ComputeCost(_fixes[advice.Id].Apply(_target), [advice.Id]) },
+        };
+
+    private static bool IsImprovement(ChangeEffect effect, ChangeEffect before) =>
+        effect.Worth > before.Worth || effect.Removes.Length > before.Removes.Length;
+
+    private ChangeEffect ComputeEffect(DeploymentTarget changed, IEnumerable<string> fixes) =>
+        _baseline.Value.EvaluateChange(changed).CompareWithBaseline(_baseline.Value) with
+        {
+            Cost = ComputeCost(changed, fixes),
+        };
+
+    private double ComputeCost(DeploymentTarget changed, IEnumerable<string> fixes) =>
+        _prices.ComputeChangeCost(_target, changed)
+        + (_prices.ChangePrice * fixes.Sum(id => _fixes[id].StatefulComponentIds.Length));
+}

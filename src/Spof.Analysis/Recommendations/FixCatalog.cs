@@ -1,0 +1,297 @@
+using Spof.Analysis.Findings;
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Recommendations;
+
+/// <summary>
+/// Lists the possible fixes for a component or failure domain. <see cref="FixAdvisor"/> decides which to recommend.
+/// </summary>
+internal sealed class FixCatalog
+{
+    private readonly DeploymentTarget _target;
+    private readonly TargetIndex _index;
+    private readonly HashSet<string> _ambiguousNames;
+    private readonly CriticalStateFinder _processState;
+    private readonly RedundancyFixBuilder _redundancyFixes;
+    private readonly Lazy<ILookup<int, Dependency>> _hardDependencies;
+    private readonly ClusterMembers _clusterMembers;
+
+    /// <param name="index">The deployment to analyze.</param>
+    /// <param name="projects">All projects, used to find the state that their code keeps in process.</param>
+    public FixCatalog(TargetIndex index, IEnumerable<CodeProject> projects)
+    {
+        _index = index;
+        _target = index.Target;
+        _ambiguousNames =
+        [
+            .. NamedNode
+                .GetAllInTarget(_target)
+                .GroupBy(n => n.Name, StringComparer.Ordinal)
+                .Where(g => g.Count() > 1)
+                .Select(g => g.Key),
+        ];
+        _processState = new CriticalStateFinder(projects);
+        _redundancyFixes = new RedundancyFixBuilder(index, _processState);
+        _hardDependencies = new(() =>
+            _target
+                .Dependencies.Where(d => d.Strength == DependencyStrength.Hard)
+                .SelectMany(d => d.Targets, (d, to) => (to, d))
+                .ToLookup(n => index.IndexOf(n.to), n => n.d)
+        );
+        _clusterMembers = new ClusterMembers(index);
+    }
+
+    /// <summary>Returns the fixes for a component or domain, cheapest first.</summary>
+    public IEnumerable<CandidateFix> GetFixes(string nodeId)
+    {
+        var fixes = _index.IndexOf(nodeId) is >= 0 and var component
+            ? GetComponentFixes(_index.Components[component])
+            : GetDomainFixes(nodeId);
+        return fixes.Select(fix =>
+            _ambiguousNames.Contains(fix.NodeName) ? fix with { Id = CandidateFix.CreateId(fix.Kind, fix.NodeId) } : fix
+        );
+    }
+
+    /// <summary>Returns the fix with the given ID.</summary>
+    /// <exception cref="ArgumentException">The target has no such fix.</exception>
+    public CandidateFix GetFixById(string id) =>
+        NamedNode.GetAllInTarget(_target).SelectMany(n => GetFixes(n.Id)).FirstOrDefault(f => f.Id == id)
+        ?? throw new ArgumentException($"There is no fix '{id}' in target '{_target.Id}'.", nameof(id));
+
+    private static CandidateFix CreateFix(
+        FixKind kind,
+        Component component,
+        Remedy remedy,
+        Func<DeploymentTarget, DeploymentTarget> apply
+    ) => new(kind, component.Id, component.Name, remedy, apply);
+
+    private IEnumerable<CandidateFix> GetComponentFixes(Component component)
+    {
+        var id = component.Id;
+        Dependency[] callers = [.. _hardDependencies.Value[_index.IndexOf(id)]];
+        if (callers is [{ Weakness: { } cause } first, ..] && callers.All(d => d.Weakness is { IsCause: true }))
+        {
+            yield return CreateSettingFix(component, first, cause);
+            yield break;
+        }
+
+        var cluster = _clusterMembers.FindCluster(component);
+        if (cluster is null && callers.Any(d => (d.Phase & UsagePhases.Startup) != 0))
+        {
+            yield return CreateFix(FixKind.StartWithout, component, Fixes.GetStartupFix(_target, id), target =>
+                TargetTransforms.RemoveStartupDependencies(target, id)
+            );
+        }
+
+        if (!component.CanFail)
+        {
+            yield break;
+        }
+
+        if (cluster is not null)
+        {
+            yield return CreateFix(FixKind.WholeCluster, component, Fixes.GetClusterFix(component, cluster), target =>
+                TargetTransforms.ConnectToWholeCluster(target, id, cluster.Id)
+            );
+            yield break;
+        }
+
+        if (
+            component is { Replication: ReplicationStyle.PrimaryReplica, Failover.Kind: FailoverKind.None or FailoverKind.Manual }
+        )
+        {
+            yield return CreateFix(
+                FixKind.AutomaticFailover,
+                component,
+                component.InstanceFix ?? Fixes.EnableAutomaticFailover,
+                target => TargetTransforms.EnableAutomaticFailover(target, id)
+            );
+            yield break;
+        }
+
+        var kind = component.StoreBehind
+            ?? (SingleFailureFindings.IsExternallyHostedService(component) ? ComponentKind.ThirdParty : component.Kind);
+        var allowsFallback =
+            kind == ComponentKind.ThirdParty || (kind == ComponentKind.Cache && !_redundancyFixes.HoldsOnlyCopy(component));
+        if (allowsFallback && callers.Any(d => d.Phase != UsagePhases.Startup))
+        {
+            var remedy = kind == ComponentKind.Cache ? Fixes.TreatCacheErrorAsMiss : Fixes.AddFallback;
+            yield return CreateFix(FixKind.Fallback, component, remedy, target => TargetTransforms.AddFallback(target, id));
+        }
+
+        var instanceFixes =
+            component.Instances.Min > 1 ? GetFixesForSeveralInstances(component) : [CreateSecondInstanceFix(component, kind)];
+        foreach (var fix in instanceFixes)
+        {
+            yield return fix;
+        }
+    }
+
+    /// <summary>
+    /// Creates the fix for a misconfigured setting. One change fixes all backends of a proxy. A backup server that is never
+    /// used is not in the graph, so it is modeled as a second instance.
+    /// </summary>
+    private CandidateFix CreateSettingFix(Component component, Dependency dependency, Weakness cause)
+    {
+        var hasBackup = cause.Kind == WeaknessKind.NoFailover && dependency.Targets.Length == 1;
+        Component[] backends = [.. dependency.Targets.Select(id => _index.Components[_index.IndexOf(id)])];
+        var domain = cause.Kind == WeaknessKind.NoFailover ? _redundancyFixes.FindSharedDomain(backends) : null;
+        var change = domain is { } kind
+            ? $"{cause.Fix.Change} {RedundancyFixBuilder.DescribeSeparation(kind)}"
+            : cause.Fix.Change;
+        var fix = CreateFix(FixKind.Setting, component, new(change, cause.Fix.Caution ?? cause.Reason), ApplySettingChange);
+        return fix with { Id = CandidateFix.CreateId(FixKind.Setting, backends[0].Name) };
+
+        DeploymentTarget ApplySettingChange(DeploymentTarget target)
+        {
+            if (hasBackup)
+            {
+                return TargetTransforms.CompleteRedundancy(
+                    TargetTransforms.ScaleToAtLeast(2, target, component.Id),
+                    component.Id,
+                    domain
+                );
+            }
+
+            var changed = TargetTransforms.CorrectSetting(target, component.Id);
+            return domain is { } shared ? TargetTransforms.MoveToAnotherDomain(changed, shared, backends[^1].Id) : changed;
+        }
+    }
+
+    private IEnumerable<CandidateFix> GetFixesForSeveralInstances(Component component)
+    {
+        var sharesHost = component.Placements.Any(p =>
+            p is { Kind: FailureDomainKind.Host, Shares.IsEmpty: true, Together.Min: > 1 }
+        );
+        if (sharesHost && component.Relocation is RelocationPolicy.WithVolume or RelocationPolicy.None)
+        {
+            yield return CreateFix(FixKind.Spread, component, Fixes.MoveDataOffVolume, target =>
+                TargetTransforms.ScaleToAtLeast(2, target, component.Id)
+            );
+        }
+
+        if (
+            component.Capacity is { } capacity
+            && Redundancy.FromComponent(component, AnalysisCase.BestCase)
+                is { IsLimitedByLoad: true, Threshold: 1, Instances: var instances }
+        )
+        {
+            var enough = capacity.GetRequiredInstances(capacity.Load) + 1;
+            var remedy = _redundancyFixes.AddSteps(
+                component,
+                Fixes.AddCapacity with
+                {
+                    Change = $"Run {enough} instances instead of {instances}.",
+                }
+            );
+            yield return CreateRedundancyFix(FixKind.Replica, component, remedy, target =>
+                TargetTransforms.ScaleToAtLeast(enough, target, component.Id)
+            );
+        }
+    }
+
+    private CandidateFix CreateSecondInstanceFix(Component component, ComponentKind kind)
+    {
+        var id = component.Id;
+        if (kind == ComponentKind.ThirdParty)
+        {
+            return CreateFix(FixKind.SecondProvider, component, Fixes.AddSecondProvider, target =>
+                TargetTransforms.AddSecondProvider(target, id)
+            );
+        }
+
+        var remedy = _redundancyFixes.CreateFix(component);
+        if (component.Kind is ComponentKind.Broker or ComponentKind.SearchEngine or ComponentKind.Coordination)
+        {
+            return CreateRedundancyFix(FixKind.Quorum, component, remedy, target =>
+                TargetTransforms.ConvertToQuorumCluster(target, id)
+            );
+        }
+
+        return kind.IsStore()
+            ? CreateRedundancyFix(FixKind.Standby, component, remedy, target => TargetTransforms.AddStandby(target, id))
+            : CreateRedundancyFix(FixKind.Replica, component, remedy, target => TargetTransforms.ScaleToAtLeast(2, target, id));
+    }
+
+    /// <summary>
+    /// Creates a fix that adds instances and applies the follow-up steps that <see cref="RedundancyFixBuilder"/> describes.
+    /// </summary>
+    private CandidateFix CreateRedundancyFix(
+        FixKind kind,
+        Component component,
+        Remedy remedy,
+        Func<DeploymentTarget, DeploymentTarget> addInstances
+    )
+    {
+        var domain = _redundancyFixes.FindSharedDomain(component);
+        var fix = CreateFix(kind, component, remedy, target =>
+            TargetTransforms.CompleteRedundancy(addInstances(target), component.Id, domain)
+        );
+        return fix with { StatefulComponentIds = _processState.GetScaleOutBlockers(component).Length > 0 ? [component.Id] : [] };
+    }
+
+    private IEnumerable<CandidateFix> GetDomainFixes(string domainId)
+    {
+        if (
+            _target.Domains.FirstOrDefault(d => d.Id == domainId)
+            is not { Kind: FailureDomainKind.Host or FailureDomainKind.Zone } domain
+        )
+        {
+            yield break;
+        }
+
+        var inside = _index
+            .GetComponentsInDomain(_index.Domains.IndexOf(domainId))
+            .Select(c => _index.Components[c])
+            .Where(c => c.CanFail)
+            .ToArray();
+        var stateful = Array.FindAll(inside, c => _processState.GetScaleOutBlockers(c).Length > 0);
+        var remedy = DescribeSpread(domain, inside);
+        if (stateful.Length > 0)
+        {
+            var names = Messages.FormatNames([.. stateful.Select(c => $"'{c.Name}'")]);
+            remedy = remedy with
+            {
+                Change = $"Move the state of {names} to a shared store, then {Phrases.Uncapitalize(remedy.Change)}",
+            };
+        }
+
+        yield return new(FixKind.Spread, domainId, domain.Name, remedy, target =>
+            SpreadAcrossDomains(target, domain.Kind, inside)
+        )
+        {
+            StatefulComponentIds = [.. stateful.Select(c => c.Id)],
+        };
+    }
+
+    private Remedy DescribeSpread(FailureDomain domain, Component[] inside)
+    {
+        var genericRemedy = Fixes.GetDomainFix(
+            domain.Kind == FailureDomainKind.Host ? FailureClass.Host : FailureClass.Zone,
+            _target.EffectivePlatform
+        );
+        var caution =
+            $"Each service needs two instances, each store a standby, and each quorum three members. {genericRemedy.Caution}";
+        var componentRemedies = inside
+            .Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domain.Id))
+            .Select(c => (domain.Kind == FailureDomainKind.Zone ? c.Cloud?.ZoneFix : null) ?? c.InstanceFix)
+            .Distinct()
+            .ToList();
+        var hasOwnFixes =
+            !_target.EffectivePlatform.IsSingleHost && componentRemedies.Count > 0 && !componentRemedies.Contains(null);
+        return new(hasOwnFixes ? string.Join(' ', componentRemedies.Select(r => r!.Change)) : genericRemedy.Change, caution);
+    }
+
+    private DeploymentTarget SpreadAcrossDomains(DeploymentTarget target, FailureDomainKind kind, Component[] inside)
+    {
+        foreach (var single in inside)
+        {
+            target = GetFixes(single.Id)
+                .FirstOrDefault(f => f.Kind is FixKind.Replica or FixKind.Standby or FixKind.Quorum or FixKind.AutomaticFailover)
+                ?.Apply(target)
+                ?? target;
+        }
+
+        return TargetTransforms.SpreadAcrossDomains(target, kind, inside.Select(c => c.Id).ToHashSet(StringComparer.Ordinal));
+    }
+}
